@@ -104,6 +104,57 @@ class NodeLifeTest {
     }
 
     @Test
+    void a_running_node_joins_again_when_the_tracker_has_forgotten_it() throws Exception {
+        try (MountedCluster cluster = new MountedCluster(folder)) {
+            Fileswarm anna = cluster.publisher();
+            shell(folder, "cp $(find tracker -name store.journal) backup");
+            configure("0");
+            Running agent = cluster.pod(NODE).asProcess().start("peer");
+            String name = nameOf(agent);
+
+            cluster.tracker().kill();
+            shell(folder, "cp backup $(find tracker -name store.journal)");
+            shell(folder, "rm secrets/nodes && openssl rand -hex 16 >secrets/nodes");
+            cluster.startTracker();
+
+            await().atMost(Fileswarm.TIMEOUT)
+                    .untilAsserted(() -> assertThat(members(cluster)).contains(name));
+            anna.run("push", cluster.model("two"), "--readers=@nodes", "--wait").expect(0);
+            awaitWeights();
+            assertThat(folder.resolve(NODE + "/config.toml")).content().doesNotContain("inv_");
+            assertThat(cluster.logs()).doesNotContain("inv_");
+        }
+    }
+
+    @Test
+    void a_removed_node_stays_out_once_its_invitation_is_revoked() throws Exception {
+        try (MountedCluster cluster = new MountedCluster(folder)) {
+            Running agent = cluster.pod(NODE).start("peer");
+            String name = nameOf(agent);
+
+            cluster.home("tracker").run("admin", "remove", name, "--revoke").expect(0);
+
+            agent.await("refuses this peer.*has been revoked");
+            assertThat(members(cluster)).doesNotContain(name);
+        }
+    }
+
+    @Test
+    void a_node_that_would_get_another_name_asks_for_a_restart() throws Exception {
+        try (MountedCluster cluster = new MountedCluster(folder)) {
+            podWithKey(cluster, NODE).run("register", "mirror").expect(0);
+            Running agent = cluster.pod(NODE).start("peer");
+
+            cluster.home("tracker").run("admin", "remove", nameOf(agent)).expect(0);
+
+            String name = agent.await("joined again as (mirror-\\w{8}); restart the agent")
+                    .group(1);
+            agent.stop();
+            assertThat(nameOf(cluster.pod(NODE).start("peer"))).isEqualTo(name);
+        }
+    }
+
+    @Test
     void a_first_push_asks_for_no_backup_of_a_derived_key() throws Exception {
         try (MountedCluster cluster = new MountedCluster(folder)) {
             Fileswarm publisher = podWithKey(cluster, "publisher");

@@ -1,12 +1,15 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,11 +43,15 @@ public final class Presence implements AutoCloseable {
     /**
      * Who goes online, and how.
      *
-     * @param joinSecret for taking the name at a closed tracker; null for none
+     * @param joinSecrets read whenever the tracker does not know the name, and tried in order
      * @param knownTrackerId see {@link SignOn}; null before it is known
      */
     public record Identity(
-            PeerName name, Signer signer, SignOn.ListenPorts ports, String joinSecret, String knownTrackerId) {}
+            PeerName name,
+            Signer signer,
+            SignOn.ListenPorts ports,
+            Supplier<List<String>> joinSecrets,
+            String knownTrackerId) {}
 
     private Presence(TrackerClient tracker, Identity identity, long epoch, PresenceListener listener) {
         this.tracker = tracker;
@@ -52,7 +59,7 @@ public final class Presence implements AutoCloseable {
         PresenceState state = new PresenceState(RandomGenerator.getDefault(), System.nanoTime());
         PresenceCalls calls = new TrackerPresenceCalls(tracker, identity);
         this.loop = new PresenceLoop(state, announcer, calls, listener, System::nanoTime);
-        this.thread = Thread.ofVirtual().name("presence").unstarted(this::run);
+        this.thread = Supervisor.unstarted("presence", this::run);
     }
 
     /**
@@ -130,26 +137,11 @@ public final class Presence implements AutoCloseable {
         return !isClosed && loop.isTokenDue() && Objects.equals(tracker.token(), ended);
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         while (!isClosed) {
-            try {
-                long untilNanos = loop.step();
-                tellStepped();
-                sleepUntil(untilNanos);
-            } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException e) {
-                log.error("Unexpected error while renewing the lease; retrying", e);
-                pauseAfterFault();
-            }
-        }
-    }
-
-    private void pauseAfterFault() {
-        try {
-            Thread.sleep(1_000);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            long untilNanos = loop.step();
+            tellStepped();
+            sleepUntil(untilNanos);
         }
     }
 

@@ -22,10 +22,13 @@ public interface PresenceListener {
     /** The tracker is gone; it is tried again with growing pauses. Told once for each time it goes. */
     default void lost(TrackerException why) {}
 
+    /** Another try after {@link #lost} has failed, perhaps for another reason. */
+    default void stillLost(TrackerException why) {}
+
     /** The tracker is back after {@link #lost} or {@link #refused}. */
     default void back() {}
 
-    /** The tracker will not have this peer, and says why; asked again every minute. */
+    /** The tracker will not have this peer, and says why; asked again every minute. Told once for each new reason. */
     default void refused(TrackerException why) {}
 
     /** Another process signs in with the same key and announces other holdings. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.time.Supervisor;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -38,6 +39,11 @@ public final class PresenceListeners implements PresenceListener {
     }
 
     @Override
+    public void stillLost(TrackerException why) {
+        tell(listener -> listener.stillLost(why));
+    }
+
+    @Override
     public void back() {
         tell(PresenceListener::back);
     }
@@ -58,6 +64,6 @@ public final class PresenceListeners implements PresenceListener {
     }
 
     private void tell(Consumer<PresenceListener> what) {
-        all.forEach(what);
+        for (PresenceListener listener : all) Supervisor.runOnce(() -> what.accept(listener));
     }
 }

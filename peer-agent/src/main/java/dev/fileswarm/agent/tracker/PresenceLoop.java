@@ -154,22 +154,23 @@ final class PresenceLoop {
             case TrackerProblemException problem
             when problem.isPassing() -> {
                 long wait = TimeUnit.MILLISECONDS.toNanos(problem.retryAfterMillis());
-                if (state.unreachable(now, wait)) listener.lost(failure);
+                unreachable(failure, now, wait);
             }
             case TrackerProblemException problem -> refused(problem, now);
             case TrackerUntrustedException untrusted -> refused(untrusted, now);
-            case TrackerUnreachableException gone -> {
-                if (state.unreachable(now, 0)) listener.lost(gone);
-            }
-            case UnreadableAnswerException odd -> {
-                if (state.unreachable(now, 0)) listener.lost(odd);
-            }
+            case TrackerUnreachableException gone -> unreachable(gone, now, 0);
+            case UnreadableAnswerException odd -> unreachable(odd, now, 0);
         }
+    }
+
+    private void unreachable(TrackerException why, long now, long waitNanos) {
+        if (state.unreachable(now, waitNanos)) listener.lost(why);
+        else listener.stillLost(why);
     }
 
     private void refused(TrackerException why, long now) {
         announcer.signedOut();
-        if (state.refused(now)) listener.refused(why);
+        if (state.refused(now, why.getMessage())) listener.refused(why);
     }
 
     /** Refusals that hit any announcement, so that none of them is to blame. */

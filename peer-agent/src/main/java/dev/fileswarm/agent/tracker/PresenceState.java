@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.base.time.Backoff;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -18,9 +21,8 @@ final class PresenceState {
     static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
     static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private static final long FIRST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long REFUSED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
+    private static final Backoff AFTER_REFUSAL = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(1));
 
     /** Longer than a heartbeat interval, so that an agent that still competes for the name postpones the repair again. */
     static final long REPAIR_DELAY_NANOS = TimeUnit.SECONDS.toNanos(12);
@@ -33,6 +35,9 @@ final class PresenceState {
     private long lastRenewedNanos;
     private long repairNanos = Long.MAX_VALUE;
     private boolean isToldLost;
+
+    /** The refusal that was told last; null if that was an outage. */
+    private String toldRefusal;
 
     /** Whether the present pause is to spare a tracker that seems to be away, and nobody else's wish. */
     private boolean isAwayPause;
@@ -123,16 +128,16 @@ final class PresenceState {
         notBeforeNanos = nowNanos + Math.max(waitNanos, growing(failures));
         isAwayPause = waitNanos == 0;
         failures++;
-        return lost();
+        return lost(null);
     }
 
     /** The tracker refuses this peer: only a person can change that, so it is asked seldom. @return whether that is news */
-    boolean refused(long nowNanos) {
+    boolean refused(long nowNanos, String reason) {
         isSignedIn = false;
         failures++;
-        notBeforeNanos = nowNanos + jittered(REFUSED_WAIT_NANOS);
+        notBeforeNanos = nowNanos + AFTER_REFUSAL.delay(0, random).toNanos();
         isAwayPause = false;
-        return lost();
+        return lost(reason);
     }
 
     /** The token is no good any more. At once to the sign-in, but not in a circle. */
@@ -152,18 +157,14 @@ final class PresenceState {
         return isBack;
     }
 
-    private boolean lost() {
-        boolean isNews = !isToldLost;
+    private boolean lost(String refusal) {
+        boolean isNews = !isToldLost || !Objects.equals(refusal, toldRefusal);
+        toldRefusal = refusal;
         isToldLost = true;
         return isNews;
     }
 
     private long growing(int earlierFailures) {
-        return jittered(Math.min(FIRST_WAIT_NANOS << Math.min(earlierFailures, 5), LONGEST_WAIT_NANOS));
-    }
-
-    /** Between half and all of it, so that peers that lost one tracker do not come back as one. */
-    private long jittered(long nanos) {
-        return nanos / 2 + random.nextLong(nanos / 2 + 1);
+        return BACKOFF.delay(earlierFailures, random).toNanos();
     }
 }

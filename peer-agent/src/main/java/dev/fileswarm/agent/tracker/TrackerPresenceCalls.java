@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
+import java.util.List;
+
 /** The real tracker's part in a presence. */
 final class TrackerPresenceCalls implements PresenceCalls {
     private final TrackerClient tracker;
@@ -39,7 +41,30 @@ final class TrackerPresenceCalls implements PresenceCalls {
             return signOn.signIn(identity.name(), identity.ports());
         } catch (TrackerProblemException e) {
             if (!e.is(ProblemCode.UNKNOWN_PEER)) throw e;
-            return signOn.register(identity.name(), identity.ports(), identity.joinSecret());
+            return requireOwnName(register());
         }
+    }
+
+    private Session register() throws TrackerException {
+        TrackerProblemException refusal = null;
+        for (String secret : identity.joinSecrets().get()) {
+            try {
+                return signOn.register(identity.name(), identity.ports(), secret);
+            } catch (TrackerProblemException e) {
+                if (e.isPassing()) throw e;
+                refusal = e;
+            }
+        }
+        if (refusal != null && !tracker.info().open()) throw refusal;
+        return signOn.register(identity.name(), identity.ports(), null);
+    }
+
+    /** An ephemeral invitation adds a suffix to a lasting name, and a running agent cannot change its name. */
+    private Session requireOwnName(Session session) throws TrackerException {
+        if (session.name().equals(identity.name())) return session;
+        tracker.useToken(session.token());
+        tracker.signOut();
+        String detail = "this machine has joined again as " + session.name() + "; restart the agent to use that name";
+        throw new TrackerProblemException(404, ProblemCode.UNKNOWN_PEER, detail, List.of(), 0, null);
     }
 }

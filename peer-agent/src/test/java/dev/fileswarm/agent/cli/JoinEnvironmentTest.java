@@ -2,14 +2,19 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.JoinLink;
+import dev.fileswarm.agent.tracker.TrackerAddress;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,5 +66,25 @@ class JoinEnvironmentTest {
 
             assertThat(node.run("who").err()).contains(message, variable).doesNotContain("hunter2");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://127.0.0.1:8420, true",
+        "https://127.0.0.1, true",
+        "https://127.0.0.1:8421, false",
+        "https://127.0.0.2:8420, false",
+        "'', false"
+    })
+    void only_the_tracker_of_the_link_gets_its_secret(String link, boolean isShown) throws IOException {
+        Files.writeString(folder.resolve("secret"), SECRET);
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        JoinEnvironment environment = new JoinEnvironment(new CommandLineRunner(folder)
+                .with("FILESWARM_JOIN_LINK", link)
+                .with("FILESWARM_JOIN_SECRET_FILE", "secret")
+                .surroundings(said, said));
+
+        assertThat(environment.secretFor(List.of(TrackerAddress.parse("https://127.0.0.1:8420"))))
+                .isEqualTo(isShown ? Optional.of(JoinLink.secretFrom(SECRET)) : Optional.empty());
     }
 }

@@ -440,4 +440,19 @@ class PresenceLoopTest {
             held.remove(content.toString());
         }
     }
+
+    @Test
+    void each_new_cause_of_being_offline_is_told() {
+        tracker.down = gone();
+        run(2 * 86_400);
+        tracker.down = null;
+        tracker.refusal = problem(403, "join-secret-required");
+        run(300);
+        tracker.refusal = problem(403, "banned");
+        run(300);
+        tracker.down = gone();
+        run(300);
+
+        assertThat(heard.words).containsExactly("lost", "refused", "refused", "lost");
+    }
 }

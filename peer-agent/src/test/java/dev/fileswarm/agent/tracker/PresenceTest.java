@@ -44,7 +44,7 @@ class PresenceTest {
                 new CallPolicy(2, Duration.ofMillis(5), Duration.ZERO, Duration.ofSeconds(2), Duration.ofSeconds(60));
         client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), policy, RetryListener.NONE);
         Presence.Identity identity =
-                new Presence.Identity(ALICE, signer, new SignOn.ListenPorts(4_000, 0), "secret", null);
+                new Presence.Identity(ALICE, signer, new SignOn.ListenPorts(4_000, 0), () -> List.of("secret"), null);
         presence = Presence.start(client, identity, System.currentTimeMillis(), new Listener());
     }
 

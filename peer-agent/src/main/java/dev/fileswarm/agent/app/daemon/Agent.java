@@ -481,7 +481,7 @@ public final class Agent implements AgentService, AutoCloseable {
                 new SignOn.ListenPorts(
                         settings.tcp().reachedAt(listener.port()),
                         settings.udp().reachedAt(lanes.port())),
-                settings.joinSecret().orElse(null),
+                settings.joinSecrets(),
                 cluster.trackerId());
     }
 

@@ -10,12 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Who an agent is, where it keeps things, where it listens, and where others reach it.
  *
  * @param home folder of the identity; must exist
- * @param joinSecret for taking the name at a closed tracker
+ * @param joinSecrets for taking the name at a closed tracker
  * @param bind the address to listen on; empty for all
  * @param host what others reach it at, beside the address that the tracker sees; empty for nothing else
  * @param limits of what is sent and received, to begin with
@@ -30,7 +31,7 @@ public record AgentSettings(
         Path keyFile,
         Path knownPeersFile,
         Path storeFolder,
-        Optional<String> joinSecret,
+        Supplier<List<String>> joinSecrets,
         Optional<InetAddress> bind,
         PortSettings tcp,
         PortSettings udp,

@@ -3,15 +3,21 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.JoinLink;
 import dev.fileswarm.agent.tracker.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
 
 /** Exchanges an invitation for a name. The settings hold an invitation's secret only until then. */
 @NullMarked
@@ -49,6 +55,24 @@ public final class Enrollment {
         if (own.equals(wanted) || !Files.exists(keyFile)) return wanted;
         String stem = wanted.value().substring(0, Math.min(wanted.value().length(), MAX_STEM_LENGTH));
         return own.equals(new PeerName(stem + suffix(keyFile))) ? own : wanted;
+    }
+
+    /** The secrets with which a running agent joins again: the saved one, and the one that the environment has by then. */
+    static Supplier<List<String>> secretsForAgent(Invocation invocation) {
+        Optional<String> saved = invocation.config().text(SECRET);
+        return () -> Stream.concat(saved.stream(), providedSecret(invocation).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<String> providedSecret(Invocation invocation) {
+        try {
+            return new JoinEnvironment(invocation.surroundings())
+                    .secretFor(invocation.trackers().addresses());
+        } catch (CommandFailure e) {
+            LoggerFactory.getLogger(Enrollment.class).warn("cannot use the join link: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** Deletes the secret that the home joined with. */

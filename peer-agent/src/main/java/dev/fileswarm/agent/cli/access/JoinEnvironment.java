@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Reads from the environment, and from the files that it names, how this machine joins. No error quotes a file's content. */
 @NullMarked
@@ -38,8 +40,24 @@ public record JoinEnvironment(Surroundings surroundings) {
     public String link() {
         if (!isSet(CERTIFICATE_FILE) && !isSet(SECRET_FILE)) return variable(LINK);
         JoinLink given = parseLink();
-        String secret = isSet(SECRET_FILE) ? JoinLink.secretFrom(secret(SECRET_FILE)) : given.secret();
-        return new JoinLink(pinnedAddress().orElse(given.address()), secret, given.hasPort()).text();
+
+        return new JoinLink(pinnedAddress().orElse(given.address()), secretOf(given), given.hasPort()).text();
+    }
+
+    /** The link's current secret. Empty if the link names none of these trackers, so that no other cluster learns it. */
+    public Optional<String> secretFor(List<TrackerAddress> trackers) {
+        if (!hasLink()) return Optional.empty();
+        JoinLink given = parseLink();
+        TrackerAddress named = given.address();
+        boolean isNamed = trackers.stream()
+                .anyMatch(tracker -> tracker.secure() == named.secure()
+                        && tracker.host().equals(named.host())
+                        && (!given.hasPort() || tracker.port() == named.port()));
+        return isNamed ? Optional.ofNullable(secretOf(given)) : Optional.empty();
+    }
+
+    private @Nullable String secretOf(JoinLink given) {
+        return isSet(SECRET_FILE) ? JoinLink.secretFrom(secret(SECRET_FILE)) : given.secret();
     }
 
     /** The link's address with the key of the certificate file; empty without such a file. */

@@ -99,7 +99,7 @@ public final class OwnAgent {
                 home.keyFile(),
                 home.knownPeersFile(),
                 home.storeFolder(),
-                config.text("join-secret"),
+                Enrollment.secretsForAgent(invocation),
                 bind != null
                         ? Optional.of(address(bind, () -> "--bind"))
                         : config.text("bind").map(text -> address(text, () -> config.locate("bind"))),

@@ -97,10 +97,16 @@ public final class Standing implements PresenceListener {
     @Override
     public void lost(TrackerException why) {
         isOnline = false;
-        state = "away: " + why.getMessage();
+        refusal = null;
+        stillLost(why);
         offers.comparison().due(); // it may come back with an older store
         people.tell(new Notice.TrackerGone(why.getMessage()));
         firstAnswer.countDown();
+    }
+
+    @Override
+    public void stillLost(TrackerException why) {
+        state = "away: " + why.getMessage();
     }
 
     @Override

@@ -85,7 +85,7 @@ abstract class ProviderAndAgent {
                 home.resolve("key"),
                 home.resolve("known-peers"),
                 home.resolve("store"),
-                Optional.empty(),
+                List::of,
                 Optional.empty(),
                 PortSettings.ANY_FREE,
                 PortSettings.ANY_FREE,

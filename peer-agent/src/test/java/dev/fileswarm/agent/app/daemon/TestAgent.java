@@ -46,7 +46,7 @@ final class TestAgent implements AutoCloseable {
                 home.resolve("key"),
                 home.resolve("known-peers"),
                 home.resolve("store"),
-                Optional.empty(),
+                List::of,
                 Optional.of(InetAddress.getLoopbackAddress()),
                 PortSettings.ANY_FREE,
                 PortSettings.ANY_FREE,
