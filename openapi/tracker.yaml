@@ -15331,7 +15331,7 @@ components:
             \ after an outage."
         rollback:
           type: boolean
-          description: Whether the move is a rollback with a strategy.
+          description: Whether the move is marked as a rollback.
         signer:
           type: string
           description: The owner or writer that signed the move.

@@ -111,7 +111,7 @@ class BatchRolloutTest {
         assertThat(anna("rollout history app").expect(0).out().lines().skip(1).limit(3))
                 .satisfiesExactly(
                         line -> assertThat(line).matches("v2 +failed +0/6 +6 +anna .* rollback, batch 1"),
-                        line -> assertThat(line).matches("v3 +good +6/6 +0 +anna .* rollback, batch 1"),
+                        line -> assertThat(line).matches("v3 +rolled-back +6/6 +0 +anna .* rollback, batch 1"),
                         line -> assertThat(line).matches("v4 +halted +3/6 +1 +anna .* canary 3, pause, batch 1"));
     }
 

@@ -17,7 +17,7 @@ public record SignedTag(
     /** The attribute with the tag's last good version before this move. */
     public static final String PREVIOUS = "previous";
 
-    /** The attribute that marks a rollback with a strategy. Its {@code previous} is only for a halt. */
+    /** The attribute that marks a rollback. Publishers before 0.5.0 set it only with a strategy. */
     public static final String ROLLBACK = "rollback";
 
     public SignedTag {
@@ -28,12 +28,14 @@ public record SignedTag(
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
     }
 
-    /** The version that is used instead of this move's while its rollout is halted. */
+    /** The version that is used instead of this move's while its rollout is halted. A rollback has none. */
     public Optional<Reference.Version> previous() {
         return previousIn(attributes);
     }
 
     public static Optional<Reference.Version> previousIn(Map<String, String> attributes) {
+        // In a rollback, publishers before 0.5.0 sign the version that it leaves.
+        if (attributes.containsKey(ROLLBACK)) return Optional.empty();
         return Optional.ofNullable(attributes.get(PREVIOUS))
                 .filter(number -> number.matches("[1-9][0-9]{0,14}"))
                 .map(number -> new Reference.Version(Long.parseLong(number)));

@@ -1,11 +1,16 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.Strategy;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A tag's recent moves as the tracker reports them, and the good versions that follow from them. A move is good if it was
  * released and, if it had subscribers, became live on more of them than it failed on. No signature has been checked.
+ *
+ * <p>A version that was rolled back is no longer good, however the rollback ended. Only a later move to it can change that.
  *
  * @param moves newest first, starting with the tag's current move
  */
@@ -38,7 +45,6 @@ public record TagHistory(List<Move> moves) {
             int live,
             int failed) {
         static final String GOOD = "good";
-        private static final String FAILED = "failed";
 
         public Move {
             Required.field("attributes", attributes);
@@ -86,11 +92,35 @@ public record TagHistory(List<Move> moves) {
                 .toList();
     }
 
+    /** The attributes of the tag's next move, if every move in this history is valid. */
+    public Map<String, String> attributesOfNextMove(long version, Strategy strategy, boolean isRollback) {
+        if (isRollback) return attributesOfRollback(strategy);
+        return attributesOfMove(
+                version,
+                strategy,
+                goodVersions().stream().map(GoodVersion::number).findFirst());
+    }
+
+    /** The attributes of a move that is not a rollback. */
+    public static Map<String, String> attributesOfMove(long version, Strategy strategy, Optional<Long> lastGood) {
+        Map<String, String> attributes = new HashMap<>(strategy.attributes());
+        lastGood.filter(number -> number != version)
+                .ifPresent(number -> attributes.put(SignedTag.PREVIOUS, number.toString()));
+        return attributes;
+    }
+
+    /** A rollback signs no {@code previous}, because subscribers would switch to that version at a halt. */
+    public static Map<String, String> attributesOfRollback(Strategy strategy) {
+        Map<String, String> attributes = new HashMap<>(strategy.attributesOfRollback());
+        attributes.put(SignedTag.ROLLBACK, "true");
+        return attributes;
+    }
+
     public boolean endsWithRollback() {
         return isRollback(moves.getFirst());
     }
 
-    /** Only a rollback with a strategy is marked. Any other returns to an earlier version and signs no {@code previous}. */
+    /** Publishers before 0.5.0 mark only a rollback with a strategy. Any other returns to an earlier version and signs no {@code previous}. */
     public boolean isRollback(Move move) {
         if (move.attributes().containsKey(SignedTag.ROLLBACK)) return true;
         return move.previous().isEmpty()
@@ -100,24 +130,40 @@ public record TagHistory(List<Move> moves) {
                                 || earlier.previous().equals(Optional.of(move.version())));
     }
 
+    /** Whether a later rollback has left this move's version. */
+    public boolean isRolledBack(Move move) {
+        return IntStream.rangeClosed(1, moves.indexOf(move))
+                .anyMatch(i -> moves.get(i).version() == move.version() && isLeftByRollback(i));
+    }
+
+    private boolean isLeftByRollback(int index) {
+        Move next = moves.get(index - 1);
+        return next.version() != moves.get(index).version() && isRollback(next);
+    }
+
     /**
-     * Skips the moves that a rollback has undone. A failed rollback undoes nothing, unless it is the move to go back from. The oldest
-     * move's {@code previous} stands for the moves that the tracker does not have.
+     * Skips the moves between a rollback and its target, and the versions that were rolled back. A marked rollback's target and the
+     * oldest move's {@code previous} were good when they were signed, so they stand for moves that the tracker does not have.
      */
     private List<GoodVersion> goodVersionsFrom(int first) {
         List<GoodVersion> good = new ArrayList<>();
+        Set<Long> rolledBack = new HashSet<>();
         Long returnedTo = null;
         for (int i = 0; i < moves.size(); i++) {
             Move move = moves.get(i);
+            if (i > 0 && isLeftByRollback(i)) rolledBack.add(move.version());
             if (returnedTo != null && returnedTo != move.version()) continue;
-            boolean undoes = isRollback(move) && (i < first || !move.outcome().equals(Move.FAILED));
-            returnedTo = undoes ? Long.valueOf(move.version()) : null;
-            if (i >= first && move.outcome().equals(Move.GOOD) && !move.removed())
+            returnedTo = isRollback(move) ? Long.valueOf(move.version()) : null;
+            boolean isGood =
+                    move.outcome().equals(Move.GOOD) || move.attributes().containsKey(SignedTag.ROLLBACK);
+            if (i >= first && isGood && !move.removed() && !rolledBack.contains(move.version()))
                 good.add(new GoodVersion(move.version(), move));
         }
         Move oldest = moves.getLast();
         if (returnedTo == null || oldest.previous().equals(Optional.of(returnedTo)))
-            oldest.previous().ifPresent(number -> good.add(new GoodVersion(number, oldest)));
+            oldest.previous()
+                    .filter(number -> !rolledBack.contains(number))
+                    .ifPresent(number -> good.add(new GoodVersion(number, oldest)));
         return good;
     }
 }

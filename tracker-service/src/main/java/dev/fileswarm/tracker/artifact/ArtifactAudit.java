@@ -60,7 +60,7 @@ class ArtifactAudit {
                 .map(Writer::name);
     }
 
-    /** A rollback without a strategy is not marked. It goes to an older version and names no previous one. */
+    /** Before 0.5.0, a rollback without a strategy is not marked. It goes to an older version and names no previous one. */
     private static boolean isRollback(TagMove former, TagMove move) {
         return move.attributes().containsKey("rollback")
                 || (move.number() < former.number() && !move.attributes().containsKey("previous"));

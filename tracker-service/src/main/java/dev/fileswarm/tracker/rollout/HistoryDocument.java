@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
@@ -85,16 +86,56 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
         return report.state() == SubscriberState.LIVE || (isLinked && report.state() == SubscriberState.FAILED);
     }
 
-    /** Without a good move, the oldest stays too: the {@code previous} that it signs is then the only way back. */
-    private static List<RecordedMove> trimmed(List<RecordedMove> all) {
-        List<RecordedMove> kept = new ArrayList<>();
-        int good = 0;
-        for (RecordedMove move : all) {
-            boolean isGood = move.outcome() == RecordedMove.Outcome.GOOD;
-            if (isGood) good++;
-            boolean isWayBack = isGood ? good <= GOOD_MOVES : good == 0 && move.equals(all.getLast());
-            if (kept.size() < RECENT_MOVES || isWayBack) kept.add(move);
+    /**
+     * Keeps the recent moves, and the good ones that no rollback has undone. Without such a move, the oldest stays, because the
+     * {@code previous} that it signs is then the only way back. So do the rollbacks, which may have undone it.
+     */
+    static List<RecordedMove> trimmed(List<RecordedMove> all) {
+        List<RecordedMove> standing = notUndone(all);
+        List<RecordedMove> good = standing.stream()
+                .filter(move -> move.outcome() == RecordedMove.Outcome.GOOD)
+                .limit(GOOD_MOVES)
+                .toList();
+        List<RecordedMove> waysBack = good.isEmpty()
+                ? Stream.concat(
+                                standing.stream()
+                                        .filter(one -> isRollback(one.move(), all))
+                                        .limit(GOOD_MOVES),
+                                Stream.of(all.getLast()))
+                        .toList()
+                : good;
+        return Stream.concat(
+                        all.stream().limit(RECENT_MOVES),
+                        all.stream().skip(RECENT_MOVES).filter(waysBack::contains))
+                .toList();
+    }
+
+    /** Skips the moves between a rollback and its target, and earlier moves to the version that it left, as publishers do. */
+    private static List<RecordedMove> notUndone(List<RecordedMove> all) {
+        List<RecordedMove> standing = new ArrayList<>();
+        Set<Long> rolledBack = new HashSet<>();
+        Long returnedTo = null;
+        TagMove next = null;
+        for (RecordedMove recorded : all) {
+            TagMove move = recorded.move();
+            if (next != null && next.number() != move.number() && isRollback(next, all)) rolledBack.add(move.number());
+            next = move;
+            if (returnedTo != null && returnedTo != move.number()) continue;
+            returnedTo = isRollback(move, all) ? Long.valueOf(move.number()) : null;
+            if (!rolledBack.contains(move.number())) standing.add(recorded);
         }
-        return kept;
+        return standing;
+    }
+
+    /** Publishers before 0.5.0 mark only a rollback with a strategy. Any other returns to an earlier version and signs no {@code previous}. */
+    private static boolean isRollback(TagMove move, List<RecordedMove> all) {
+        if (move.attributes().containsKey("rollback")) return true;
+        return !move.attributes().containsKey("previous")
+                && all.stream()
+                        .map(RecordedMove::move)
+                        .filter(earlier -> earlier.counter() < move.counter())
+                        .anyMatch(earlier -> earlier.number() == move.number()
+                                || Long.toString(move.number())
+                                        .equals(earlier.attributes().get("previous")));
     }
 }

@@ -31,7 +31,7 @@ public record RolloutView(
         @Schema(requiredMode = REQUIRED, description = "The owner or writer that signed the move.")
         String signer,
 
-        @Schema(requiredMode = REQUIRED, description = "Whether the move is a rollback with a strategy.")
+        @Schema(requiredMode = REQUIRED, description = "Whether the move is marked as a rollback.")
         boolean rollback,
 
         @Schema(description = "The last good version, from the signed move. A halted tag resolves to it.") @Nullable

@@ -14,12 +14,12 @@ import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.TagHistory;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -193,17 +193,10 @@ final class Publisher {
 
         private Map<String, String> attributesOfMoveTo(SignedVersion version) throws IOException {
             Strategy strategy = Objects.requireNonNullElse(wanted.strategy(), Strategy.NONE);
-            Map<String, String> attributes =
-                    new HashMap<>(wanted.isRollback() ? strategy.attributesOfRollback() : strategy.attributes());
-            if (wanted.isRollback() && !attributes.isEmpty()) attributes.put(SignedTag.ROLLBACK, "true");
-            // Agents of earlier releases roll back to `previous`, so a rollback signs it only where a halt needs it.
-            if (wanted.isRollback() && !strategy.hasGate()) return attributes;
-            if (current.isEmpty() || isOutdated(current.get())) return attributes;
-            goodVersions
-                    .previousAfter(current.get())
-                    .filter(previous -> previous.number() != version.number())
-                    .ifPresent(previous -> attributes.put(SignedTag.PREVIOUS, Long.toString(previous.number())));
-            return attributes;
+            if (wanted.isRollback()) return TagHistory.attributesOfRollback(strategy);
+            if (current.isEmpty() || isOutdated(current.get())) return strategy.attributes();
+            Optional<Reference.Version> lastGood = goodVersions.previousAfter(current.get());
+            return TagHistory.attributesOfMove(version.number(), strategy, lastGood.map(Reference.Version::number));
         }
 
         private SignedTag signMove(SignedVersion version) throws IOException {

@@ -66,8 +66,10 @@ final class Resolver {
             SignedTag move = move(owner, name, tag);
             Phase phase = phases.of(move);
             if (phase == Phase.SUPERSEDED && read < MAX_READS) continue;
-            history.recordHalt(move, phase == Phase.HALTED);
-            if (phase == Phase.HALTED) return fallback(new Reference(owner, name, tag), move);
+            // A rollback's own version is the last good one.
+            boolean fallsBack = phase == Phase.HALTED && !move.attributes().containsKey(SignedTag.ROLLBACK);
+            history.recordHalt(move, fallsBack);
+            if (fallsBack) return fallback(new Reference(owner, name, tag), move);
             return new ResolvedVersion(ArtifactVersion.of(move.version()), false);
         }
     }

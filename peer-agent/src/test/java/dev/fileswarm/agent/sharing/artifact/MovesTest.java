@@ -69,7 +69,7 @@ class MovesTest {
 
         assertThat(rollBack()).isOne();
 
-        assertThat(signed()).isEmpty();
+        assertThat(signed()).isEqualTo(Map.of("rollback", "true"));
         assertFails(Kind.FAILED, "no-previous-version", this::rollBack);
     }
 
@@ -119,7 +119,7 @@ class MovesTest {
 
         anna.rollBack(MODEL, LATEST, CANARY, false);
 
-        assertThat(signed()).isEqualTo(Map.of("canary", "10%", "previous", "2", "rollback", "true"));
+        assertThat(signed()).isEqualTo(Map.of("canary", "10%", "rollback", "true"));
         assertThat(assertFails(Kind.FAILED, "no-previous-version", this::rollBack))
                 .hasMessage("anna/model is already back at v1");
     }
@@ -140,6 +140,54 @@ class MovesTest {
         push(2, new Strategy(null, false, "1", false));
         rollBack();
         phase("rolling");
+
+        push(3, CANARY);
+
+        assertThat(signed()).containsEntry("previous", "1");
+    }
+
+    @Test
+    void aVersionStaysRolledBackIfTheRollbackFails() throws Exception {
+        push(2, Strategy.NONE);
+        tracker.rollouts.outcome(
+                anna.rollBack(MODEL, LATEST, Strategy.NONE, false).counter(), "failed");
+
+        push(3, CANARY);
+
+        assertThat(signed()).containsEntry("previous", "1");
+        assertThat(rollBack()).isOne();
+    }
+
+    @Test
+    void aRollbackAlsoUndoesEarlierMovesToItsVersionUntilThatIsTaggedAgain() throws Exception {
+        push(2, Strategy.NONE);
+        push(3, Strategy.NONE);
+        anna.tag(Reference.parse("model:v2"), LATEST);
+        assertThat(List.of(rollBack(), goFurther())).containsExactly(3L, 1L);
+
+        anna.tag(Reference.parse("model:v2"), LATEST);
+        push(4, Strategy.NONE);
+        assertThat(rollBack()).isEqualTo(2);
+    }
+
+    @Test
+    void aHaltedRollbackResolvesToItsTargetAlsoWithoutTheTracker() throws Exception {
+        Artifacts ben = agents.agent("ben");
+        push(2, Strategy.NONE);
+        anna.rollBack(MODEL, LATEST, CANARY, false);
+        phase("halted");
+
+        assertResolves(ben, 1, null);
+        tracker.away(true);
+        assertResolves(ben, 1, null);
+    }
+
+    @Test
+    void withoutAHistoryAtTheTrackerAnUnfinishedRollbackHandsItsTargetOn() throws Exception {
+        tracker.imitateReleaseWithout(request -> request.getUrl().encodedPath().endsWith("/moves"));
+        push(2, Strategy.NONE);
+        rollBack();
+        tracker.rollouts.play(Step.of("released", "a downloading"));
 
         push(3, CANARY);
 

@@ -53,10 +53,11 @@ final class RolloutLists {
                     ? "@" + attributes.get("canary-group")
                     : attributes.get("canary");
             boolean isRollback = history.isRollback(move);
+            boolean isRolledBack = history.isRolledBack(move);
             table.add(
-                    fields(move, signer, isRollback),
+                    fields(move, signer, isRollback, isRolledBack),
                     "v" + move.version() + (move.removed() ? " (removed)" : ""),
-                    outcome(move, move.equals(history.moves().getFirst())),
+                    outcome(move, move.equals(history.moves().getFirst()), isRolledBack),
                     move.live() + "/" + move.subscribers(),
                     Integer.toString(move.failed()),
                     signer,
@@ -72,7 +73,8 @@ final class RolloutLists {
         output.result(Map.of("count", table.size()));
     }
 
-    private static Map<String, @Nullable Object> fields(TagHistory.Move move, String signer, boolean isRollback) {
+    private static Map<String, @Nullable Object> fields(
+            TagHistory.Move move, String signer, boolean isRollback, boolean isRolledBack) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("version", move.version());
         fields.put("movedBy", signer);
@@ -84,10 +86,12 @@ final class RolloutLists {
         fields.put("live", move.live());
         fields.put("failed", move.failed());
         fields.put("removed", move.removed());
+        fields.put("rolledBack", isRolledBack);
         return fields;
     }
 
-    private static String outcome(TagHistory.Move move, boolean isCurrent) {
+    private static String outcome(TagHistory.Move move, boolean isCurrent, boolean isRolledBack) {
+        if (isRolledBack && move.outcome().equals("good")) return "rolled-back";
         if ("halted".equals(move.phase())) return "halted";
         if (!move.outcome().equals("unfinished")) return move.outcome();
         if (!isCurrent) return "superseded";

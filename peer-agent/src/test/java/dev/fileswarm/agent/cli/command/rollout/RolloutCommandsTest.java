@@ -212,6 +212,16 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void the_history_does_not_call_a_version_good_that_was_rolled_back() {
+        ok(anna, "push SOURCE NAME");
+        ok(anna, "rollback NAME");
+
+        assertThat(ok(anna, "rollout history NAME").out())
+                .containsPattern("v1 +good .*\nv2 +rolled-back .*\nv1 +good ");
+        assertThat(ok(anna, "rollout history NAME --json").out()).containsOnlyOnce("\"rolledBack\":true");
+    }
+
+    @Test
     void a_rollback_gives_holders_time_to_return_to_a_restarted_tracker() throws IOException {
         ok(anna, "push SOURCE NAME");
         Files.writeString(source.resolve("weights"), name + " three");

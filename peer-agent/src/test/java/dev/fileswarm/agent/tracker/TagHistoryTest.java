@@ -1,0 +1,50 @@
+package dev.fileswarm.agent.tracker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.base.model.Strategy;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rollbacks as publishers before 0.5.0 sign them. */
+class TagHistoryTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"good", "failed", "unfinished"})
+    void an_unmarked_rollback_undoes_its_version_however_it_ends(String outcome) {
+        assertThat(afterRollback(Map.of(), outcome).goodVersions())
+                .extracting(TagHistory.GoodVersion::number)
+                .containsOnly(1L);
+    }
+
+    @Test
+    void the_previous_version_of_a_rollback_is_no_way_back() {
+        TagHistory history = afterRollback(Map.of("canary", "1", "previous", "2", "rollback", "true"), "failed");
+
+        assertThat(history.waysBack()).isEmpty();
+        assertThat(history.goodVersions())
+                .extracting(TagHistory.GoodVersion::number)
+                .containsOnly(1L);
+    }
+
+    @Test
+    void the_next_move_falls_back_to_the_target_unless_it_is_a_rollback_too() {
+        TagHistory history = afterRollback(Map.of(), "failed");
+
+        assertThat(history.attributesOfNextMove(3, Strategy.NONE, false)).isEqualTo(Map.of("previous", "1"));
+        assertThat(history.attributesOfNextMove(1, Strategy.NONE, true)).isEqualTo(Map.of("rollback", "true"));
+    }
+
+    private static TagHistory afterRollback(Map<String, String> attributes, String outcome) {
+        return new TagHistory(List.of(
+                move(3, 1, attributes, outcome),
+                move(2, 2, Map.of("previous", "1"), "good"),
+                move(1, 1, Map.of(), "good")));
+    }
+
+    private static TagHistory.Move move(long counter, long version, Map<String, String> attributes, String outcome) {
+        return new TagHistory.Move(counter, version, attributes, "", outcome, false, null, null, 0, 0, 0);
+    }
+}
