@@ -106,7 +106,7 @@ class AttachTest {
         assertFails("bad", "the hook of web-0 exited with status 3: denied: ***");
         assertThat(pod.resolve("current/weights")).hasContent("two");
         assertFails("deadly", "the hook of web-0 did not finish: the consumer died");
-        Running restarted = attachWithHook("--on-update", hook);
+        Running restarted = attachWithHook("--on-update", hook, "--hook-timeout", "5s");
         await().atMost(Fileswarm.TIMEOUT)
                 .untilAsserted(() -> assertThat(pod.resolve("runs")).hasContent("v2\nv3\nv2\nv4\nv2"));
 
@@ -115,6 +115,22 @@ class AttachTest {
         assertThat(Path.of("/proc", Files.readString(pod.resolve("pid")).strip()))
                 .doesNotExist();
         assertThat(models.resolve("current/weights")).hasContent("two");
+    }
+
+    @Test
+    void the_successor_of_a_sidecar_that_is_stopped_in_its_hook_judges_the_version() throws Exception {
+        push("one").expect(0);
+        Running old = attachWithHook("--on-update", "kill -TERM $PPID; exec sleep 600");
+        Path source = network.folder("model");
+        Files.writeString(source.resolve("weights"), "second");
+        node.run("push", source.toString(), "--canary", "1").expect(0);
+        old.awaitExit();
+
+        pod = Files.setAttribute(network.folder("next-pod"), "unix:uid", 65534);
+        attachWithHook("--on-update", "echo $FILESWARM_VERSION >>runs");
+
+        push("second").expect(0);
+        assertThat(pod.resolve("runs")).hasContent("v2");
     }
 
     @Test

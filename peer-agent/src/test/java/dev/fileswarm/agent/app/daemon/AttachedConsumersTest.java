@@ -184,6 +184,62 @@ class AttachedConsumersTest extends SubscriberFixture {
     }
 
     @Test
+    void a_consumer_that_missed_a_rollback_and_fails_both_ways_ends_at_its_target() throws Exception {
+        TestConsumer web = stoppedAtV2WithFailingHook();
+        agents.agent("anna").trees().tag(APP + ":v1", "latest", false);
+        tracker.release(APP);
+        await(State.LIVE, 1);
+
+        withHook("web").awaitLine("the hook for v2 exited");
+
+        TestAgent.until("the link to v1", () -> web.current().equals("one"));
+        await(State.FAILED, 1);
+        Files.delete(folder.resolve("web/fail-v1"));
+        tracker.assign(APP, "released", 1, true);
+        await(State.LIVE, 1);
+        assertThat(web.runs()).endsWith("v1 v2", "v2 v1", "v1");
+    }
+
+    @Test
+    void a_consumer_that_restarts_in_a_rollback_and_cannot_return_ends_at_its_target() throws Exception {
+        TestConsumer web = stoppedAtV2WithFailingHook();
+        web.create("hold-v1");
+        TestConsumer interrupted = withHook("web");
+        agents.agent("anna").trees().tag(APP + ":v1", "latest", false);
+        tracker.release(APP);
+        web.awaitRuns("v1 v2");
+        agents.stop("ben");
+        interrupted.close();
+
+        start(into, "web", TestConsumer.HOOK).awaitLine("the hook for v2 exited");
+
+        TestAgent.until("the link to v1", () -> web.current().equals("one"));
+    }
+
+    @Test
+    void a_consumer_that_missed_an_update_and_fails_both_ways_keeps_its_version() throws Exception {
+        stoppedAtV2WithFailingHook().create("fail-v3");
+        rollOut("three");
+
+        TestConsumer web = withHook("web").awaitLine("the hook for v2 exited");
+        web.close();
+
+        assertThat(web.current()).isEqualTo("two");
+    }
+
+    private TestConsumer stoppedAtV2WithFailingHook() throws Exception {
+        goLive();
+        withoutHook("keeps-v1");
+        rollOut("two");
+        TestConsumer web = withHook("web");
+        web.close();
+        TestAgent.until("the departure", () -> Files.size(into.resolve(".fileswarm/consumers")) == 0);
+        web.create("fail-v1");
+        web.create("fail-v2");
+        return web;
+    }
+
+    @Test
     void a_consumer_says_that_it_has_reconnected() throws Exception {
         goLive();
         TestConsumer job = withoutHook("job");

@@ -51,7 +51,7 @@ public final class Attacher implements AutoCloseable {
 
     private long linked;
 
-    /** Why the last hook for the linked version failed. */
+    /** Why the last hook failed. */
     private Optional<String> problem = Optional.empty();
 
     public Attacher(Options options, Listener listener) throws AgentException, IOException {
@@ -90,7 +90,8 @@ public final class Attacher implements AutoCloseable {
         linked = isHookDue ? before.get() : settled;
         agent.start();
         listener.attached(tag, settled);
-        if (isHookDue) switchTo(tag, settled, /* isRevert= */ true);
+        if (isHookDue && fallback.equals(Optional.of(settled))) goBack(tag);
+        else if (isHookDue) switchTo(tag, settled, /* isRevert= */ true);
         return tag;
     }
 
@@ -118,7 +119,29 @@ public final class Attacher implements AutoCloseable {
         boolean isDone = version == linked && (problem.isEmpty() || request.isRevert());
         agent.answer(version, isDone ? problem : switchTo(tag, version, request.isRevert()));
         // The agent may be down, so a failed hook does not wait for its revert.
-        if (linked != settled && agent.request().isEmpty()) switchTo(tag, settled, /* isRevert= */ true);
+        if (linked != settled && agent.request().isEmpty()) goBack(tag);
+    }
+
+    /**
+     * Undoes a switch that failed or was interrupted. If the hook fails in this direction too, a rollback ends at its target, so that
+     * the server recovers at its next start. The channel does not mark rollbacks, so any switch to an earlier version counts as one.
+     */
+    private void goBack(Reference tag) throws InterruptedException {
+        long target = linked;
+        if (switchTo(tag, settled, /* isRevert= */ true).isEmpty() || target >= settled) return;
+        boolean agentDecides = agent.request()
+                .filter(next -> next.isRevert() || next.version() != settled)
+                .isPresent();
+        try {
+            if (agentDecides || !trySettle(Optional.of(target))) return;
+            link.setFallback(target);
+            link.pointTo(target);
+            linked = target;
+            listener.warn("the hook failed in both directions; " + options.link() + " stays at v" + target);
+        } catch (IOException e) {
+            listener.warn(
+                    StoreException.of(e, "link to", point.folderOf(target)).problem());
+        }
     }
 
     /** Returns why the switch failed. */

@@ -67,7 +67,12 @@ final class AttachedConsumer {
     }
 
     void disconnect(String cause, long nowNanos) {
-        if (isBusy() && !isAskedFor(version)) fail("did not finish: " + cause);
+        if (isSwitching()) fail("did not finish: " + cause);
+        leave(nowNanos);
+    }
+
+    /** Ends the connection without a verdict. */
+    void leave(long nowNanos) {
         outbox = null;
         request = null;
         answeredId = 0;
@@ -108,6 +113,14 @@ final class AttachedConsumer {
                     + (isTimeoutCapped ? ", the subscription's --hook-timeout" : ""));
     }
 
+    /** Fails the hook in which this consumer left, once its timeout has passed since then. Returns whether it has. */
+    boolean failIfNotReplaced(long nowNanos) {
+        if (!hasWaited(Duration.ofSeconds(timeoutSeconds), nowNanos)) return false;
+        fail("did not finish: the consumer was stopped, and no other judged the version within " + timeoutSeconds
+                + " s");
+        return true;
+    }
+
     boolean isLost(long nowNanos) {
         return !isConnected() && hasWaited(RECONNECT_TIMEOUT, nowNanos);
     }
@@ -146,6 +159,11 @@ final class AttachedConsumer {
     /** Whether an answer is due, and still in time. */
     boolean isBusy() {
         return owesAnswer() && problem == null;
+    }
+
+    /** Whether it is busy with another version than its own. */
+    boolean isSwitching() {
+        return isBusy() && !isAskedFor(version);
     }
 
     boolean isUnresponsive() {

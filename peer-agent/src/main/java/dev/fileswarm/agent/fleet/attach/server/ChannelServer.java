@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,7 +140,7 @@ public final class ChannelServer implements AutoCloseable {
         try {
             for (Message message = channel.read(); message != null; message = channel.read()) {
                 if (message instanceof Message.Bye) {
-                    drop(channel, "the consumer was stopped", /* mayReturn= */ false);
+                    drop(channel, roster::leave);
                     return;
                 }
                 receive(channel, message);
@@ -165,9 +166,13 @@ public final class ChannelServer implements AutoCloseable {
     }
 
     private void drop(MessageChannel channel, String cause, boolean mayReturn) {
+        drop(channel, consumer -> roster.disconnect(consumer, cause, mayReturn));
+    }
+
+    private void drop(MessageChannel channel, Consumer<AttachedConsumer> tellRoster) {
         silent.remove(channel);
         AttachedConsumer consumer = attached.remove(channel);
-        if (consumer != null) roster.disconnect(consumer, cause, mayReturn);
+        if (consumer != null) tellRoster.accept(consumer);
         channel.close();
     }
 

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Between {@link #begin} and {@link #settle}, the consumers with hooks decide a switch. A consumer that connects meanwhile
  * is asked in a second round, once the others have succeeded. Outside a switch, it is asked to use the live version.
+ *
+ * <p>A consumer that says {@code bye} in its hook gives no verdict. The version may have caused its eviction, so the switch then
+ * needs another consumer's verdict, and fails if none has connected within the hook's timeout.
  */
 public final class Roster {
     static final int MAX_CONSUMERS = 128;
@@ -48,6 +51,10 @@ public final class Roster {
 
         @Nullable
         String failure;
+
+        /** The first consumer that left in its hook, for as long as the switch has no verdict. */
+        @Nullable
+        AttachedConsumer leaver;
 
         Switch(long version, Kind kind) {
             this.version = version;
@@ -134,6 +141,18 @@ public final class Roster {
         advance();
     }
 
+    /** Removes a consumer that has said {@code bye}. */
+    synchronized void leave(AttachedConsumer consumer) {
+        if (change != null
+                && change.kind != Kind.REVERT
+                && change.leaver == null
+                && change.awaited.contains(consumer)
+                && consumer.isSwitching()) change.leaver = consumer;
+        consumer.leave(clock.nanos());
+        remove(consumer);
+        advance();
+    }
+
     /** Fails overdue hooks, and removes the consumers that have not reconnected in time. */
     synchronized void tick() {
         if (change == null && !hasSettled) return;
@@ -201,6 +220,7 @@ public final class Roster {
             running.failure = firstProblem(running.awaited).orElse(null);
         if (running.failure != null && !isRevert) {
             running.awaited.clear();
+            running.leaver = null;
             return;
         }
         askOnce(running.awaited, running.version);
@@ -208,7 +228,26 @@ public final class Roster {
                 running.awaited.stream().anyMatch(consumer -> consumer.isConnected() && !consumer.isBusy());
         running.awaited.retainAll(consumers);
         running.awaited.removeIf(consumer -> consumer.isConnected() ? !consumer.isBusy() : isRevert);
-        if (!running.awaited.isEmpty() || running.isLastRound) return;
+        if (running.isAccepted) running.leaver = null;
+        if (!running.awaited.isEmpty()) return;
+        if (running.leaver != null) askSuccessors(running, running.leaver);
+        else if (!running.isLastRound) askLatecomers(running);
+    }
+
+    @GuardedBy("this")
+    private void askSuccessors(Switch running, AttachedConsumer leaver) {
+        if (leaver.failIfNotReplaced(clock.nanos())) {
+            running.failure = leaver.problem().orElseThrow();
+            running.leaver = null;
+            remove(leaver);
+            return;
+        }
+        running.awaited.addAll(hooked());
+        askOnce(running.awaited, running.version);
+    }
+
+    @GuardedBy("this")
+    private void askLatecomers(Switch running) {
         running.isLastRound = true;
         hooked().stream()
                 .filter(consumer -> consumer.version() != running.version)
@@ -225,10 +264,10 @@ public final class Roster {
 
     /** Whether the switch awaits no more answers. An update stops waiting at its first failure; a revert does not. */
     public synchronized boolean isDecided() {
-        return change == null || change.awaited.isEmpty();
+        return change == null || (change.awaited.isEmpty() && change.leaver == null);
     }
 
-    /** Whether a hook has succeeded in the current switch. If all consumers leave first, it is decided but not accepted. */
+    /** Whether a hook has succeeded in the current switch. If all consumers leave before their hooks begin, it is decided but not accepted. */
     public synchronized boolean isAccepted() {
         return change != null && change.isAccepted;
     }
@@ -261,7 +300,10 @@ public final class Roster {
 
     /** Lists the consumers, including those that may reconnect and the last one that failed and left. */
     public synchronized List<Attachment> attachments() {
-        return Stream.concat(consumers.stream().map(AttachedConsumer::toAttachment), Stream.ofNullable(departed))
+        // The leaver stays listed, or a restarted agent would complete the switch without a verdict.
+        Stream<AttachedConsumer> listed =
+                Stream.concat(consumers.stream(), Stream.ofNullable(change == null ? null : change.leaver));
+        return Stream.concat(listed.map(AttachedConsumer::toAttachment), Stream.ofNullable(departed))
                 .toList();
     }
 

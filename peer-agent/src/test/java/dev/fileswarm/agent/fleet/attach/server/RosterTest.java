@@ -31,6 +31,10 @@ class RosterTest {
             roster.answer(consumer, new Message.Result(requests.getLast().id(), problem));
         }
 
+        void leave() {
+            roster.leave(consumer);
+        }
+
         void die() {
             roster.disconnect(consumer, "it died", true);
         }
@@ -123,6 +127,82 @@ class RosterTest {
         assertThat(roster.isDecided()).isTrue();
         assertThat(roster.failure()).isEmpty();
         assertThat(roster.attachments()).containsExactly(new Attachment("returning", 2L, true, false));
+    }
+
+    @Test
+    void the_others_judge_for_consumers_that_leave_in_their_hooks() throws IOException {
+        Pod early = podAtV1("early");
+        Pod staying = podAtV1("staying");
+        Pod late = podAtV1("late");
+        roster.begin(2, Roster.Kind.UPDATE);
+        early.leave();
+        staying.answer(2, null);
+        late.leave();
+
+        assertThat(roster.failure()).isEmpty();
+        assertThat(List.of(roster.isDecided(), roster.isAccepted())).containsOnly(true);
+        assertThat(roster.attachments()).containsExactly(new Attachment("staying", 2L, true, false));
+    }
+
+    @Test
+    void a_successor_that_arrives_in_time_judges_with_its_own_timeout() throws IOException {
+        Pod old = podAtV1("old");
+        roster.begin(2, Roster.Kind.UPDATE);
+        old.leave();
+        pass(Duration.ofSeconds(59));
+        assertThat(roster.isDecided()).isFalse();
+        assertThat(roster.attachments())
+                .as("what a restarted agent waits for")
+                .containsExactly(new Attachment("old", 1L, true, false));
+
+        Pod next = new Pod("next", 1, 60);
+        pass(Duration.ofSeconds(59));
+        next.answer(2, null);
+
+        assertThat(roster.failure()).isEmpty();
+        assertThat(List.of(roster.isDecided(), roster.isAccepted())).containsOnly(true);
+    }
+
+    @Test
+    void a_successor_can_reject_the_version() throws IOException {
+        Pod old = podAtV1("old");
+        roster.begin(2, Roster.Kind.UPDATE);
+        Pod next = new Pod("next", 1, 60);
+        old.leave();
+        next.answer(2, "exited");
+
+        assertThat(roster.isDecided()).isTrue();
+        assertThat(roster.failure()).contains("the hook of next exited");
+    }
+
+    @Test
+    void a_version_that_evicts_every_consumer_fails_after_one_timeout() throws IOException {
+        Pod old = podAtV1("old");
+        roster.begin(2, Roster.Kind.UPDATE);
+        old.leave();
+        pass(Duration.ofSeconds(59));
+        new Pod("next", 1, 60).leave();
+        assertThat(roster.isDecided()).isFalse();
+        pass(Duration.ofSeconds(1));
+
+        assertThat(roster.isDecided()).isTrue();
+        assertThat(roster.failure())
+                .contains(
+                        "the hook of old did not finish: the consumer was stopped, and no other judged the version within 60 s");
+        assertThat(roster.attachments()).containsExactly(new Attachment("old", 1L, false, true));
+    }
+
+    @Test
+    void leaving_during_a_revert_or_while_catching_up_is_no_failure() throws IOException {
+        Pod pod = podAtV1("web");
+        roster.begin(2, Roster.Kind.REVERT);
+        pod.leave();
+        assertThat(roster.isDecided()).isTrue();
+        assertThat(roster.failure()).isEmpty();
+
+        roster.settle(2L);
+        new Pod("behind", 1, 60).leave();
+        assertThat(roster.attachments()).isEmpty();
     }
 
     @Test
