@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytesRead how much was hashed, as opposed to known from the previous push
  * @param servedFrom the pushed path, or the snapshot of it
  * @param warning the finding of {@link ShrinkGuard#check}
+ * @param superseded see {@link TagChange#superseded}
  */
 @NullMarked
 public record PushReport(
@@ -23,4 +24,5 @@ public record PushReport(
         long bytesRead,
         ScanSummary summary,
         String servedFrom,
-        @Nullable String warning) {}
+        @Nullable String warning,
+        @Nullable Long superseded) {}

@@ -83,6 +83,7 @@ public final class Importer {
                     && selection.included().stream().allMatch(same.get()::has)) {
                 ArtifactVersion version = same.get().version();
                 TagChange change = move(source.tag().name(), version, strategy);
+                TagChange.warningAbout(change.superseded()).ifPresent(listener::warn);
                 folder.delete();
                 return selection.report(version, /* created= */ false, change.counter(), commit, 0);
             }
@@ -186,6 +187,7 @@ public final class Importer {
             if (!draft.isVouchedFor() || !(event instanceof AgentEvent.Warning)) listener.on(event);
         });
         if (draft.isVouchedFor() && pushed.warning() != null) listener.warn(pushed.warning());
+        TagChange.warningAbout(pushed.superseded()).ifPresent(listener::warn);
         return pushed;
     }
 

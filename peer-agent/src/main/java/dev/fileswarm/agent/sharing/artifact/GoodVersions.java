@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.AgentException;
@@ -39,6 +40,12 @@ final class GoodVersions {
         TagHistory history = history(current);
         return firstValid(current, further ? history.furtherTargets() : history.rollbackTargets())
                 .orElseThrow(() -> noTarget(current, history, further));
+    }
+
+    /** Whether the move's rollout has steps of its strategy left, or is halted. */
+    boolean isUnreleased(SignedTag current) throws TrackerException {
+        return Strategy.presentIn(current.attributes())
+                && !"released".equals(history(current).moves().getFirst().phase());
     }
 
     private TagHistory history(SignedTag move) throws TrackerException {

@@ -123,22 +123,31 @@ final class Publisher {
             Optional<SignedVersion> existing = reusable(draft);
             if (existing.isPresent()) {
                 TagChange change = point(existing.get());
-                return new PublishedVersion(change.version(), false, change.moved(), change.counter());
+                return new PublishedVersion(
+                        change.version(), false, change.moved(), change.counter(), change.superseded());
             }
             SignedTag move = signMove(signVersion(draft));
+            Long superseded = supersededBy(move.version());
             tracker.publish(move);
             history.record(move);
             return new PublishedVersion(
-                    ArtifactVersion.of(move.version()).withoutCopyCount(), true, true, move.counter());
+                    ArtifactVersion.of(move.version()).withoutCopyCount(), true, true, move.counter(), superseded);
         }
 
         TagChange point(SignedVersion version) throws IOException {
             boolean isUnchanged = current.isPresent() && isAsWanted(current.get(), version);
             SignedTag move = isUnchanged ? current.get() : signMove(version);
+            Long superseded = supersededBy(version);
             if (!isUnchanged) tracker.moveTag(move);
             history.record(move);
             Long former = current.map(last -> last.version().number()).orElse(null);
-            return new TagChange(ArtifactVersion.of(version), former, !isUnchanged, move.counter());
+            return new TagChange(ArtifactVersion.of(version), former, !isUnchanged, move.counter(), superseded);
+        }
+
+        private @Nullable Long supersededBy(SignedVersion next) throws IOException {
+            if (wanted.isRollback() || current.isEmpty()) return null;
+            long number = current.get().version().number();
+            return number != next.number() && goodVersions.isUnreleased(current.get()) ? number : null;
         }
 
         /** Another strategy for the same version needs a new move, unless that version is released to everybody already. */

@@ -30,11 +30,12 @@ public final class TagMoves {
                         .command("rollout start " + ShellWord.of(reference)));
     }
 
-    /** Warns if the version has no source, and returns the fields of the JSON result. */
+    /** Warns if the version has no source or supersedes an unreleased one, and returns the fields of the JSON result. */
     public static Map<String, @Nullable Object> report(Invocation invocation, TagChange change, String tag)
             throws IOException {
         ArtifactVersion version = change.version();
         RolloutId id = RolloutId.of(version, new Reference.Tag(tag), change.counter());
+        TagChange.warningAbout(change.superseded()).ifPresent(invocation.output()::warn);
         if (Objects.equals(version.completeCopies(), 0)
                 && !RolloutWatch.inThisProcess(invocation).isRecovering(id.owner(), id.name(), id.tag()))
             invocation

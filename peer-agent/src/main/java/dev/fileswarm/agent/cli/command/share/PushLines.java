@@ -11,6 +11,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.TagChange;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,6 +37,7 @@ final class PushLines {
                 + Sizes.of(report.bytesRead()) + " read)");
         if (report.moved() && !(report.created() && tag.equals(Reference.Tag.LATEST)))
             output.line("tagged " + version.reference() + " as " + tag);
+        TagChange.warningAbout(report.superseded()).ifPresent(output::warn);
         if (!report.created()
                 && !request.message().isEmpty()
                 && !request.message().equals(version.message())) {

@@ -120,7 +120,8 @@ public final class TreePublisher {
                     scan.bytesRead(),
                     summary,
                     servedFrom.toString(),
-                    warning);
+                    warning,
+                    published.superseded());
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         } catch (StoreException e) {

@@ -221,6 +221,28 @@ class RolloutCommandsTest {
         assertThat(ok(anna, "rollout history NAME --json").out()).containsOnlyOnce("\"rolledBack\":true");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "push SOURCE NAME, canary, true",
+        "push SOURCE NAME --strict --json, halted, true",
+        "tag NAME:v1 latest, paused, true",
+        "rollout start NAME:v1, rolling, true",
+        "push SOURCE NAME, released, false",
+        "rollout start NAME:v2, canary, false",
+        "rollback NAME, canary, false"
+    })
+    void superseding_an_unreleased_version_warns(String command, String phase, boolean warns) throws IOException {
+        ok(anna, "push SOURCE NAME --canary 1");
+        Files.writeString(source.resolve("weights"), name + " three");
+        rollouts.play(Step.of(phase));
+
+        String err = ok(anna, command).err();
+
+        assertThat(err.contains("supersedes the rollout of v2, which was not released"))
+                .as(err)
+                .isEqualTo(warns);
+    }
+
     @Test
     void a_rollback_gives_holders_time_to_return_to_a_restarted_tracker() throws IOException {
         ok(anna, "push SOURCE NAME");
