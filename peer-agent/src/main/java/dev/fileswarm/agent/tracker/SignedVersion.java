@@ -69,6 +69,11 @@ public record SignedVersion(
                 completeCopies);
     }
 
+    public SignedVersion withoutCopyCount() {
+        return new SignedVersion(
+                owner, ownerKey, name, number, tree, body, size, files, time, message, attributes, signature, 0);
+    }
+
     private static boolean isTreeId(String text) {
         return text.startsWith(TREE_PREFIX)
                 && ContentId.parse(text.substring(TREE_PREFIX.length()))

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.ContentHasher;
+import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.service.StepMeter;
 import java.io.IOException;
@@ -30,21 +31,34 @@ final class ContentCheck {
         Hashed known = hashed.get(file);
         if (known != null && known.identity().equals(identity))
             return known.content().equals(expected);
-        StepMeter meter = new StepMeter(System::nanoTime);
-        try {
-            ContentId content = ContentHasher.hash(file, ChunkLayout::standard, (done, total) -> {
-                        activity.requireRunning();
-                        StepProgress step = meter.update(StepProgress.CHECKING, done, total);
-                        if (step.bytesPerSecond() > 0)
-                            activity.showStep(step); // a small file is done before it has a rate
-                    })
-                    .content();
+        try (Step step = begin()) {
+            ContentId content =
+                    ContentHasher.hash(file, ChunkLayout::standard, step).content();
             if (identity.sizeBytes() >= MIN_REMEMBERED_BYTES) hashed.put(file, new Hashed(identity, content));
             return content.equals(expected);
         } catch (IOException e) {
             activity.requireRunning();
             return false;
-        } finally {
+        }
+    }
+
+    Step begin() {
+        return new Step();
+    }
+
+    /** Shows the progress of hashing until it is closed, and ends the hashing when the subscription stops. */
+    final class Step implements HashProgress, AutoCloseable {
+        private final StepMeter meter = new StepMeter(System::nanoTime);
+
+        @Override
+        public void hashed(long done, long total) {
+            activity.requireRunning();
+            StepProgress step = meter.update(StepProgress.CHECKING, done, total);
+            if (step.bytesPerSecond() > 0) activity.showStep(step); // a small file is done before it has a rate
+        }
+
+        @Override
+        public void close() {
             activity.showStep(null);
         }
     }

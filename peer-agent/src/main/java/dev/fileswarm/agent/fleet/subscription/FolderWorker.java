@@ -56,6 +56,7 @@ abstract sealed class FolderWorker permits Follower, Archiver {
     final Activity activity = new Activity();
 
     private final ContentCheck contents;
+    private final Inventory inventory;
     private volatile @Nullable Thread thread;
     private volatile List<Leftover> leftovers = List.of();
 
@@ -69,6 +70,7 @@ abstract sealed class FolderWorker permits Follower, Archiver {
         this.context = context;
 
         this.contents = new ContentCheck(activity);
+        this.inventory = new Inventory(subscription, context.trees(), context.artifacts(), contents);
     }
 
     /**
@@ -143,7 +145,7 @@ abstract sealed class FolderWorker permits Follower, Archiver {
     /** Applies the retention rule, and tells the user once what it had to leave. */
     void prune(KeptVersions versions, Set<Long> wanted) throws IOException, InterruptedException {
         List<String> known = leftovers.stream().map(Leftover::folder).toList();
-        leftovers = List.copyOf(versions.retention().prune(wanted));
+        leftovers = List.copyOf(versions.prune(wanted));
         for (Leftover left : leftovers) {
             if (!known.contains(left.folder()))
                 context.notices().accept(Advice.of("kept " + left.folder() + ": " + left.reason()));
@@ -169,7 +171,7 @@ abstract sealed class FolderWorker permits Follower, Archiver {
         return new KeptVersions(
                 folder,
                 subscription,
-                new VersionStore(folder, subscription, context, contents),
+                new VersionStore(folder, subscription, context, contents, inventory),
                 context.holds(),
                 activity,
                 context.notices());

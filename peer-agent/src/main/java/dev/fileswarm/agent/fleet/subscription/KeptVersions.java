@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -69,6 +70,13 @@ final class KeptVersions {
         return retention;
     }
 
+    /** Applies the retention rule, serves the versions that stay, and returns what it had to leave. */
+    List<Leftover> prune(Set<Long> wanted) throws IOException, InterruptedException {
+        List<Leftover> leftovers = retention.prune(wanted);
+        store.inventory().reconcile(folder);
+        return leftovers;
+    }
+
     /**
      * Makes a version that is not live whole on disk, and returns what no source has. Surplus versions are deleted first only if
      * there is no room otherwise, since the download can reuse their data.
@@ -93,7 +101,10 @@ final class KeptVersions {
         Optional<Version> known = known(wanted);
         Version version = known.isPresent() ? known.get() : add(wanted, downloader);
         Changes left = complete(wanted, version, /* isLive= */ false, downloader);
-        if (left.isEmpty()) folder.save(folder.state().with(version.in(Condition.COMPLETE)));
+        if (left.isEmpty()) {
+            store.inventory().save(folder, version, /* isDurable= */ false);
+            folder.save(folder.state().with(version.in(Condition.COMPLETE)));
+        }
         return left;
     }
 
@@ -131,6 +142,7 @@ final class KeptVersions {
                 ? null
                 : state.find(state.live()).orElse(null);
         if (version == null) return;
+        store.inventory().adopt(folder, version);
         try (VersionFiles files = store.filesOf(version)) {
             if (files == null) return;
             restore(version, files, files.changes(), downloader);
@@ -141,6 +153,7 @@ final class KeptVersions {
     private Changes complete(ArtifactVersion wanted, Version version, boolean isLive, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         store.discardPart();
+        if (store.inventory().adopt(folder, version, wanted)) seal(version);
         if (Files.exists(folder.rootOf(version), LinkOption.NOFOLLOW_LINKS)) {
             VersionFiles recorded = store.filesOf(version);
             try (VersionFiles files =

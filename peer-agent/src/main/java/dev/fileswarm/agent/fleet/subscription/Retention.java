@@ -86,9 +86,7 @@ final class Retention {
             return Optional.of("current points to it");
         point.withdraw(version.number());
         store.discardPartialData(version);
-        try (VersionFiles files = store.filesOf(version)) {
-            if (files != null) files.delete();
-        }
+        store.deleteFiles(version);
         store.stopServing(version);
         boolean isGone = VersionFiles.deleteIfEmpty(folder.folderOf(version.number()));
         folder.save(

@@ -36,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * current                  a link to versions/vN, replaced by one rename
  * versions/vN/
  * .fileswarm/state.json    the {@link FolderRecord}
+ * .fileswarm/metadata/vN/  the {@link VersionMetadata}
  * .fileswarm/hook.log      the output of the last hook
  * .fileswarm/consumers     the attached consumers with hooks
  * .fileswarm/edited/       edited files that were in the way of a switch

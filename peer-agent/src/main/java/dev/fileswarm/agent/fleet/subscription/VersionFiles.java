@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the files of a downloaded version with its index, and works on the unchanged ones. Follows no symbolic link. */
@@ -51,13 +52,24 @@ final class VersionFiles implements AutoCloseable {
     static @Nullable VersionFiles recorded(
             HeldTrees held, SubscribedFolder folder, FolderRecord.Version version, ContentCheck contents)
             throws IOException {
-        Path root = folder.rootOf(version);
-        if (Files.isSymbolicLink(folder.folderOf(version.number()))
-                || Files.isSymbolicLink(root)
-                || !Files.exists(root)) return null;
-        return held.downloadedTo(root, copy -> copy.tree().equals(version.tree()))
-                .map(copy -> new VersionFiles(copy.index(), root, contents, copy))
+        return copyOf(held, folder, version)
+                .map(copy -> new VersionFiles(copy.index(), folder.rootOf(version), contents, copy))
                 .orElse(null);
+    }
+
+    /** The agent's record of a version, which the caller closes. */
+    static Optional<LeasedCopy> copyOf(HeldTrees held, SubscribedFolder folder, FolderRecord.Version version)
+            throws IOException {
+        if (!exist(folder, version)) return Optional.empty();
+        return held.downloadedTo(folder.rootOf(version), copy -> copy.tree().equals(version.tree()));
+    }
+
+    /** Whether the root of a version is there, and no link has replaced it. */
+    static boolean exist(SubscribedFolder folder, FolderRecord.Version version) {
+        Path root = folder.rootOf(version);
+        return !Files.isSymbolicLink(folder.folderOf(version.number()))
+                && !Files.isSymbolicLink(root)
+                && Files.exists(root);
     }
 
     /** Judges every file by its hash. */
@@ -67,6 +79,26 @@ final class VersionFiles implements AutoCloseable {
 
     Path locate(TreeEntry entry) {
         return BodyRange.locate(index, root, entry);
+    }
+
+    TreeIndex index() {
+        return index;
+    }
+
+    /** Whether every entry is intact as far as its status tells. Reads no file. */
+    boolean looksWhole() throws IOException, InterruptedException {
+        for (TreeEntry entry : index.entries()) {
+            FileStatus status = FileStatus.ifExists(locate(entry));
+            if (status == null) return false;
+            if (!(entry instanceof TreeEntry.File file ? fits(file, status) : isIntact(entry, status))) return false;
+        }
+        return true;
+    }
+
+    private static boolean fits(TreeEntry.File file, FileStatus status) {
+        return status.kind() == FileStatus.Kind.FILE
+                && (status.isExecutable() || !file.isExecutable())
+                && status.identity().sizeBytes() == file.sizeBytes();
     }
 
     Changes changes() throws IOException, InterruptedException {
@@ -177,8 +209,7 @@ final class VersionFiles implements AutoCloseable {
                 status.kind() == FileStatus.Kind.LINK
                         && Files.readSymbolicLink(locate(link)).toString().equals(link.target());
             case TreeEntry.File file ->
-                status.kind() == FileStatus.Kind.FILE
-                        && (status.isExecutable() || !file.isExecutable())
+                fits(file, status)
                         && ((record != null && record.isRecorded(file, status.identity()))
                                 || contents.has(locate(file), status.identity(), file.content()));
         };

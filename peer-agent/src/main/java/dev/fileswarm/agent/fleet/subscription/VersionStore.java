@@ -50,14 +50,34 @@ final class VersionStore {
     private final TreeAccess trees;
     private final Artifacts artifacts;
     private final ContentCheck contents;
+    private final Inventory inventory;
 
     VersionStore(
-            SubscribedFolder folder, Subscription subscription, FolderWorker.Context context, ContentCheck contents) {
+            SubscribedFolder folder,
+            Subscription subscription,
+            FolderWorker.Context context,
+            ContentCheck contents,
+            Inventory inventory) {
         this.folder = folder;
         this.subscription = subscription;
         this.trees = context.trees();
         this.artifacts = context.artifacts();
         this.contents = contents;
+        this.inventory = inventory;
+    }
+
+    Inventory inventory() {
+        return inventory;
+    }
+
+    /** Deletes the unchanged files of a version and then its metadata, whichever home has downloaded it. */
+    void deleteFiles(Version version) throws IOException, InterruptedException {
+        VersionFiles recorded = filesOf(version);
+        try (VersionFiles files = recorded != null ? recorded : inventory.inheritedFilesOf(folder, version)) {
+            if (files == null) return;
+            files.delete();
+        }
+        VersionMetadata.of(folder.path(), version.number()).delete();
     }
 
     /** Returns null if the version is missing, or the agent has no record of it. */
@@ -82,6 +102,7 @@ final class VersionStore {
     /** Unchanged files are linked to those of the most recent version. What differs in an existing folder is replaced. */
     FetchReport download(ArtifactVersion wanted, Version version, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
+        inventory.adoptBeforeDownload(folder);
         Optional<Version> base = folder.state().versions().stream()
                 .filter(other -> other.condition() == Condition.COMPLETE && other.number() != version.number())
                 .filter(other -> Files.exists(folder.rootOf(other)))

@@ -54,6 +54,7 @@ public final class Artifacts {
     private final OwnerKeys keys;
     private final VersionHistory history;
     private final WriterLists writers;
+    private final Proofs proofs;
     private final WriteRights rights;
     private final WriterEditor writerEditor;
     private final GoodVersions goodVersions;
@@ -84,7 +85,8 @@ public final class Artifacts {
         this.tracker = tracker;
         this.keys = new OwnerKeys(knownPeers, trackerId, self, ownKey);
         this.writers = new WriterLists(client, signatures, keys, catalogue);
-        Supplier<Verifier> verifiers = () -> new Verifier(signatures, keys, history, writers);
+        this.proofs = new Proofs(signatures, keys, history, writers);
+        Supplier<Verifier> verifiers = proofs::verifier;
         this.rights = new WriteRights(tracker, self, signer, keys, writers, signatures);
         this.writerEditor = new WriterEditor(client, self, signer, signatures, writers, clock);
         this.remover = new Remover(client, self, ownKey, history);
@@ -115,6 +117,10 @@ public final class Artifacts {
 
     public Readers readers() {
         return readers;
+    }
+
+    public Proofs proofs() {
+        return proofs;
     }
 
     public Grants grants() {

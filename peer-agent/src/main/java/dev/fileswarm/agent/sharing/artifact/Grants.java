@@ -80,6 +80,11 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
         return Optional.ofNullable(byScope.get(scope));
     }
 
+    /** Whether the scope is public, or this machine has a grant for it. */
+    public boolean mayRead(Scope scope) {
+        return !scope.isPrivate() || byScope.containsKey(scope);
+    }
+
     ReaderHistory history() {
         return history;
     }
@@ -101,7 +106,7 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
 
     /** Gets a grant for a private scope unless there is one, and renews it from then on. */
     void obtain(Reference artifact, Scope scope) throws TrackerException {
-        if (scope.isPrivate() && !byScope.containsKey(scope)) renew(artifact);
+        if (!mayRead(scope)) renew(artifact);
     }
 
     /** Holds the lock during the call, so that an older answer cannot replace a newer one. */

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.sharing.artifact;
 
+import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.service.AgentException;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,17 +29,29 @@ import org.jspecify.annotations.Nullable;
 final class Verifier {
     private static final String ASK_OPERATOR = "the tracker's data is damaged or was tampered with; tell its operator";
 
+    /** Finds the list of writers that applies. */
+    interface Lists {
+        WriterLists.Verified current(PeerName owner, ArtifactName name) throws AgentException, IOException;
+    }
+
     private final Signatures signatures;
     private final OwnerKeys keys;
     private final VersionHistory history;
-    private final WriterLists lists;
+    private final Lists lists;
+    private final Consumer<SignedVersion> onVerified;
     private WriterLists.@Nullable Verified writers;
 
-    Verifier(Signatures signatures, OwnerKeys keys, VersionHistory history, WriterLists lists) {
+    Verifier(
+            Signatures signatures,
+            OwnerKeys keys,
+            VersionHistory history,
+            Lists lists,
+            Consumer<SignedVersion> onVerified) {
         this.signatures = signatures;
         this.keys = keys;
         this.history = history;
         this.lists = lists;
+        this.onVerified = onVerified;
     }
 
     /** Checks a version. The owner's key is pinned only after the signature check, so that a damaged answer pins nothing. */
@@ -50,6 +65,7 @@ final class Verifier {
                 writer -> writer.maySignVersion(version.number()));
         keys.requirePinned(version.owner(), version.ownerKey());
         requireUnchanged(version);
+        onVerified.accept(version);
     }
 
     /** Checks a move and its version, which may have different signers. */

@@ -10,7 +10,10 @@ import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -25,6 +28,7 @@ final class WriterLists {
     private final Signatures signatures;
     private final OwnerKeys keys;
     private final Catalogue catalogue;
+    private final Map<String, SignedWriters> signed = new ConcurrentHashMap<>();
 
     /** A list that its owner has signed. The counter is 0 if the owner has signed none. */
     record Verified(long counter, List<ArtifactWriter> writers) {
@@ -48,20 +52,33 @@ final class WriterLists {
     /** Asks the tracker, and returns the newer of its list and the one on record. */
     Verified current(PeerName owner, ArtifactName name) throws AgentException, IOException {
         Optional<SignedWriters> answer = tracker.writers(owner, name);
-        if (answer.isPresent()) {
-            SignedWriters list = answer.get();
-            String subject = "the list of writers of " + owner + "/" + name;
-            if (!list.owner().equals(owner) || !list.name().equals(name)) throw Verifier.wrongAnswer(subject);
-            if (!signatures.isValid(list, list.ownerKey())) throw Verifier.badSignature(subject);
-            keys.requirePinned(owner, list.ownerKey());
-            record(list);
-        }
+        if (answer.isPresent()) accept(owner, name, answer.get());
+        return onRecord(owner, name);
+    }
+
+    /** Verifies and records a list. */
+    void accept(PeerName owner, ArtifactName name, SignedWriters list) throws AgentException, IOException {
+        String subject = "the list of writers of " + owner + "/" + name;
+        if (!list.owner().equals(owner) || !list.name().equals(name)) throw Verifier.wrongAnswer(subject);
+        if (!signatures.isValid(list, list.ownerKey())) throw Verifier.badSignature(subject);
+        keys.requirePinned(owner, list.ownerKey());
+        record(list);
+    }
+
+    /** The newest list that this agent has seen since its start, with its signature. */
+    @Nullable
+    SignedWriters signed(PeerName owner, PeerKey key, ArtifactName name) {
+        return signed.get(path(owner, key, name));
+    }
+
+    Verified onRecord(PeerName owner, ArtifactName name) throws IOException {
         return keys.pinned(owner).map(key -> read(path(owner, key, name))).orElse(Verified.NONE);
     }
 
     /** Records a list that has been verified or signed here, unless a later one is on record. */
     synchronized void record(SignedWriters list) {
         String path = path(list.owner(), list.ownerKey(), list.name());
+        signed.merge(path, list, (known, next) -> next.counter() > known.counter() ? next : known);
         if (read(path).counter() >= list.counter()) return;
         List<ArtifactWriter> writers = list.writers().stream()
                 .map(writer -> new ArtifactWriter(

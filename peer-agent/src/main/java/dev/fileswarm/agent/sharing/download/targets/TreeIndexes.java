@@ -60,6 +60,23 @@ public final class TreeIndexes {
         return fileOf(download.tree());
     }
 
+    /** The cached files of a version. The cut list is null if the version names none, and may be missing. */
+    public record Cached(Path index, @Nullable Path cutList) {}
+
+    /** Caches those of the two files that are intact, and asks no peer. Fails unless the cache then has a valid index. */
+    public Cached takeFrom(ArtifactVersion version, Path index, Path cutList)
+            throws AgentException, IOException, InterruptedException {
+        TreeDownload download = TreeDownload.of(version, FetchOptions.DEFAULT);
+        Path cachedCuts = cutListOf(download);
+        if (cachedCuts != null) new MetadataSource(download.cutList().orElseThrow(), cutList).copyTo(cachedCuts);
+        cache.open(download.tree(), download.body(), file -> {
+                    new MetadataSource(download.id().index(), index).copyTo(file);
+                    if (!Files.exists(file)) throw new IOException(index + " is missing or damaged");
+                })
+                .close();
+        return new Cached(fileOf(download.tree()), cachedCuts);
+    }
+
     /** Fetches the cut list of a version. Empty if it has none, or no machine serves it. */
     public Optional<MetadataSource> fetchCutList(ArtifactVersion version, FetchOptions options, AgentListener listener)
             throws AgentException, IOException, InterruptedException {

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.peer.delta.BaseContent;
 import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** A served copy of a tree, kept open while a download draws on it. Thread-safe. */
@@ -24,6 +25,11 @@ public final class LeasedCopy implements HeldTree, AutoCloseable {
 
     public TreeCopy record() {
         return tree.copy();
+    }
+
+    /** The index, and then the cut list if this copy has one. */
+    public List<MetadataSource> metadata() {
+        return tree.metadata();
     }
 
     public BaseContent bodyAsBase() {

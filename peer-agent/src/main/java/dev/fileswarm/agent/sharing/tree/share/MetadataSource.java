@@ -11,6 +11,7 @@ import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.hash.ChunkHasher;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.Manifests;
+import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
@@ -18,7 +19,10 @@ import dev.fileswarm.agent.swarm.library.Hold;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the index or the cut list of a tree from a file in the home, which never changes. Thread-safe. */
@@ -36,6 +40,28 @@ public final class MetadataSource implements ContentSource {
 
     public Hold hold(Scope scope) {
         return new Hold(this, Hold.Reason.METADATA, scope);
+    }
+
+    /** Whether the file exists and has the content. */
+    public boolean isIntact() throws IOException, InterruptedException {
+        return Files.isRegularFile(file)
+                && Files.size(file) == content.sizeBytes()
+                && new StreamHasher().hash(file).equals(content);
+    }
+
+    /** Gives another file the content in one rename, unless it has it or this file is damaged. Does not sync it. */
+    public void copyTo(Path target) throws IOException, InterruptedException {
+        if (new MetadataSource(content, target).isIntact() || !isIntact()) return;
+        Path next =
+                Files.createTempFile(Files.createDirectories(Objects.requireNonNull(target.getParent())), "next", "");
+        try {
+            Files.move(
+                    Files.copy(file, next, StandardCopyOption.REPLACE_EXISTING),
+                    target,
+                    StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(next);
+        }
     }
 
     public Path file() {

@@ -89,6 +89,7 @@ public final class SharedTrees implements AutoCloseable {
     /** Stores and serves a copy whose folder is complete, in place of the copies that it makes obsolete. */
     void add(TreeCopy copy, CopyFolder copyFolder) throws IOException {
         copyFolder.sync();
+        withdrawals().remove(copy.tree(), Path.of(copy.path()));
         List<SharedTree> moved = movedTo(
                 Path.of(copy.path()),
                 other -> other.artifact().equals(copy.artifact()) && copy.replacesInSamePlace(other));
@@ -183,10 +184,15 @@ public final class SharedTrees implements AutoCloseable {
             Predicate<String> names =
                     copy.origin() == TreeCopy.Origin.SNAPSHOT ? copy::isNamedExactlyBy : copy::isNamedBy;
             if (words.stream().noneMatch(names)) continue;
+            if (copy.origin() == TreeCopy.Origin.DOWNLOADED) withdrawals().add(copy.tree(), tree.realRoot());
             remove(tree);
             withdrawn.add(shareOf(tree));
         }
         return withdrawn;
+    }
+
+    Withdrawals withdrawals() {
+        return new Withdrawals(storeFolder.resolve("withdrawn"));
     }
 
     /** Returns the copies in which a changed file has been noticed. */

@@ -67,6 +67,11 @@ public final class TreeSeeder {
         if (parent != null) trees.forgetDownloadsAt(realPath(parent).resolve(target.getFileName()));
     }
 
+    /** Whether the user has withdrawn the copy at the target, and it has not been served since. */
+    public boolean isWithdrawn(String tree, Path target) {
+        return trees.withdrawals().contains(tree, realPath(target));
+    }
+
     /** Serves a tree that has just been downloaded, without hashing it again. */
     public void seed(Arrival arrival, TreeMetadata staged, Manifest manifest) throws InterruptedException {
         add(arrival, into -> {

@@ -1,0 +1,75 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.ArtifactName;
+import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.agent.tracker.TrackerException;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/** Remembers the proofs of recently verified versions, and verifies those that were stored outside the home. Thread-safe. */
+public final class Proofs {
+    private static final int MAX_REMEMBERED = 4_096;
+
+    private final Signatures signatures;
+    private final OwnerKeys keys;
+    private final VersionHistory history;
+    private final WriterLists lists;
+
+    @GuardedBy("this")
+    private final LinkedHashMap<Reference, VersionProof> recent = new LinkedHashMap<>();
+
+    Proofs(Signatures signatures, OwnerKeys keys, VersionHistory history, WriterLists lists) {
+        this.signatures = signatures;
+        this.keys = keys;
+        this.history = history;
+        this.lists = lists;
+    }
+
+    /** A verifier for the tracker's answers. */
+    Verifier verifier() {
+        return new Verifier(signatures, keys, history, lists::current, this::remember);
+    }
+
+    private synchronized void remember(SignedVersion version) {
+        SignedWriters writers = version.attributes().containsKey(SignedWriters.ATTRIBUTE)
+                ? lists.signed(version.owner(), version.ownerKey(), version.name())
+                : null;
+        recent.putLast(
+                new Reference(version.owner(), version.name(), new Reference.Version(version.number())),
+                new VersionProof(version, writers));
+        if (recent.size() > MAX_REMEMBERED) recent.pollFirstEntry();
+    }
+
+    /** The proof of a version that this agent has verified recently. */
+    public synchronized Optional<VersionProof> find(Reference version) {
+        return Optional.ofNullable(recent.get(version));
+    }
+
+    /**
+     * Verifies a stored proof against the owner's pinned key, and never pins one. For a writer's version, it asks the tracker for a
+     * newer list of writers, but does without an answer.
+     */
+    public void verify(Reference asked, VersionProof proof) throws AgentException, IOException {
+        SignedVersion version = proof.version();
+        if (!asked.equals(Reference.parse(proof.described().reference()))) throw Verifier.wrongAnswer(asked.toString());
+        if (!keys.pinned(version.owner()).equals(Optional.of(version.ownerKey())))
+            throw Verifier.badSignature(asked.toString());
+        if (proof.writers() != null) lists.accept(version.owner(), version.name(), proof.writers());
+        new Verifier(signatures, keys, history, this::newestList, this::remember).verify(asked, version);
+    }
+
+    private WriterLists.Verified newestList(PeerName owner, ArtifactName name) throws AgentException, IOException {
+        try {
+            return lists.current(owner, name);
+        } catch (TrackerException e) {
+            if (!e.isPassing()) throw e;
+            return lists.onRecord(owner, name);
+        }
+    }
+}
