@@ -56,6 +56,7 @@ tracker:
 agent:
   enabled: true
   # "folder" is a name in the applications' claim. The other keys are those of [[subscription]] in config.toml, such as keep.
+  # An artifact with a version, such as team/model:v7, pins the nodes to it.
   subscriptions:
     - artifact: team/model
       folder: model

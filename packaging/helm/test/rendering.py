@@ -118,6 +118,10 @@ class RenderingTest(unittest.TestCase):
         self.assertNotEqual(before.all("DaemonSet"), after.all("DaemonSet"))
         self.assertEqual(before.all("Deployment"), after.all("Deployment"))
 
+    def test_a_subscription_can_be_pinned(self) -> None:
+        chart = Rendered(agent={"subscriptions": [{"artifact": "a/b:v7", "folder": "b"}]})
+        self.assertEqual(chart.config("agent")["subscription"][0]["artifact"], "a/b:v7")
+
     def test_trackers_on_mongodb_need_no_volume(self) -> None:
         chart = Rendered(tracker={"replicas": 2, "mongodb": {"existingSecret": "db"}}, agent={"enabled": False})
         self.assertEqual(chart.all("PersistentVolumeClaim", "PersistentVolume", "DaemonSet"), [])
@@ -162,6 +166,8 @@ class RenderingTest(unittest.TestCase):
             "tracker/persistence/size": {"tracker": {"persistence": {"size": "2GB"}}},
             "folder": {"agent": {"subscriptions": [{"artifact": "a/b", "folder": "../home"}]}},
             "give each its own": {"agent": {"subscriptions": [{"artifact": f"a/{n}", "folder": "f"} for n in "bc"]}},
+            "a wildcard cannot be pinned": {"agent": {"subscriptions": [{"artifact": "a/*:v7", "folder": "f"}]}},
+            "an archive cannot be pinned": {"archive": {"artifacts": ["a/b:v7"]}},
             "cannot share the embedded store": {"tracker": {"replicas": 2}},
             "would lose its store": {"tracker": {"persistence": {"enabled": False}}},
             "tracker.external.host": {"tracker": {"external": {"enabled": True}}},

@@ -24,6 +24,15 @@
     {{- fail (printf "two of agent.subscriptions have the folder %q: give each its own" .folder) }}
   {{- end }}
   {{- $folders = append $folders .folder }}
+  {{- if regexMatch "/[*]:v[0-9]+$" .artifact }}
+    {{- fail (printf "agent.subscriptions has %q, but a wildcard cannot be pinned: name one artifact" .artifact) }}
+  {{- end }}
+{{- end }}
+
+{{- range .Values.archive.artifacts }}
+  {{- if regexMatch ":v[0-9]+$" . }}
+    {{- fail (printf "archive.artifacts has %q, but an archive cannot be pinned: name a tag, or none" .) }}
+  {{- end }}
 {{- end }}
 
 {{- if and .Release.IsUpgrade .Values.agent.enabled }}

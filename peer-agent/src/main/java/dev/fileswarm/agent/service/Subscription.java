@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine's standing order to keep a folder at the version that a tag points to.
+ * A machine's standing order to keep a folder at the version that a tag points to, or at one pinned version.
  *
  * @param reference a {@link TagPattern}
  * @param folder an absolute path, or for an archive a {@link BucketPath}
@@ -48,6 +48,8 @@ public record Subscription(
             throw new IllegalArgumentException("a reference and a folder are needed");
         // Without a tag, an archive follows all tags.
         reference = TagPattern.parse(reference) + (archive && reference.endsWith(":latest") ? ":latest" : "");
+        if (archive && TagPattern.parse(reference).selector() instanceof Reference.Version)
+            throw new IllegalArgumentException("an archive follows tags, so it cannot be pinned to a version");
         if (archive && onUpdate != null)
             throw new IllegalArgumentException("an archive uses no version, so it cannot have a hook");
         if (archive && attachable)
@@ -113,11 +115,15 @@ public record Subscription(
         return TagPattern.parse(reference);
     }
 
-    /** Empty for an archive of all tags. */
+    /** Whether the reference names a version. The tracker does not hear of such a subscription. */
+    public boolean pinsVersion() {
+        return pattern().selector() instanceof Reference.Version;
+    }
+
+    /** Empty for an archive of all tags, and for a pin. */
     public Optional<Reference.Tag> followedTag() {
-        return archive && !reference.contains(":")
-                ? Optional.empty()
-                : Optional.of(pattern().tag());
+        if (archive && !reference.contains(":")) return Optional.empty();
+        return pattern().selector() instanceof Reference.Tag tag ? Optional.of(tag) : Optional.empty();
     }
 
     /** Empty for a subscription in a folder. */
@@ -157,7 +163,8 @@ public record Subscription(
         TagPattern named = other.pattern();
         return named.name() != null
                 && pattern().owner().equals(named.owner())
-                && (archive != other.archive || (!archive && !pattern().tag().equals(named.tag())))
+                && (archive != other.archive
+                        || (!archive && !pattern().selector().equals(named.selector())))
                 && pattern().name() == null
                 && folderOf(named.name()).equals(other.folderPath());
     }

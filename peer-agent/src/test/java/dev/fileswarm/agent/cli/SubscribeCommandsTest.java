@@ -107,7 +107,7 @@ class SubscribeCommandsTest {
                         "missing option --into DIR",
                         "app --into x",
                         "does not name an owner",
-                        "anna/app:v1 --into x",
+                        "anna/*:v1 --into x",
                         "is a fixed version",
                         "anna/app --into x --keep 0",
                         "at least 1 version",

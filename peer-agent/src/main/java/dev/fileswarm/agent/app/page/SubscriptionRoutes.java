@@ -24,6 +24,7 @@ record SubscriptionRoutes(SubscriptionsService subscriptions, PathGuard guard) {
             String artifact,
             boolean hasHook,
             boolean isConfigured,
+            boolean isPinned,
             @Nullable Long liveVersion,
             @Nullable Long wantedVersion,
             SubscriberProgress progress) {
@@ -35,6 +36,7 @@ record SubscriptionRoutes(SubscriptionsService subscriptions, PathGuard guard) {
                     status.artifact(),
                     subscription.onUpdate() != null,
                     status.configured(),
+                    subscription.pinsVersion(),
                     status.liveVersion(),
                     status.wantedVersion(),
                     status.progress());

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a subscription follows: a tag of one artifact, {@code OWNER/NAME[:TAG]}, or of all artifacts of an owner, {@code
- * OWNER/*[:TAG]}.
+ * OWNER/*[:TAG]}. A pin has a version in place of the tag, {@code OWNER/NAME:vN}.
  *
  * @param name null for all of the owner's artifacts
  */
 @NullMarked
-public record TagPattern(PeerName owner, @Nullable ArtifactName name, Reference.Tag tag) {
+public record TagPattern(PeerName owner, @Nullable ArtifactName name, Reference.Selector selector) {
     private static final Pattern WILDCARD = Pattern.compile("([^/]*)/\\*(:.*)?");
 
     /**
@@ -26,21 +26,21 @@ public record TagPattern(PeerName owner, @Nullable ArtifactName name, Reference.
         Reference reference = Reference.parse(isWildcard ? wildcard.replaceFirst("$1/any$2") : text);
         PeerName owner = reference.owner();
         if (owner == null) throw new IllegalArgumentException(Reference.quote(text) + " does not name an owner");
-        if (!(reference.selector() instanceof Reference.Tag tag)) {
-            throw new IllegalArgumentException(
-                    Reference.quote(text) + " is a fixed version, and a subscription follows a tag");
+        if (isWildcard && reference.selector() instanceof Reference.Version) {
+            throw new IllegalArgumentException(Reference.quote(text)
+                    + " is a fixed version, and a wildcard follows a tag; name one artifact to pin it");
         }
-        return new TagPattern(owner, isWildcard ? null : reference.name(), tag);
+        return new TagPattern(owner, isWildcard ? null : reference.name(), reference.selector());
     }
 
     /** The pattern that covers the same tag of all of this owner's artifacts. */
     public TagPattern wildcard() {
-        return new TagPattern(owner, null, tag);
+        return new TagPattern(owner, null, selector);
     }
 
     /** The tag of one artifact of this owner. */
     public Reference of(ArtifactName artifact) {
-        return new Reference(owner, artifact, tag);
+        return new Reference(owner, artifact, selector);
     }
 
     /** Whether both name the same artifacts, whatever their tags. */
@@ -55,6 +55,6 @@ public record TagPattern(PeerName owner, @Nullable ArtifactName name, Reference.
     /** The text that {@link #parse} reads; {@code :latest} is left out. */
     @Override
     public String toString() {
-        return owner + "/" + wildcardOrName() + (tag.equals(Reference.Tag.LATEST) ? "" : ":" + tag);
+        return owner + "/" + wildcardOrName() + (selector.equals(Reference.Tag.LATEST) ? "" : ":" + selector);
     }
 }

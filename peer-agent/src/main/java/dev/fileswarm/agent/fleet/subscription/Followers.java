@@ -54,6 +54,13 @@ final class Followers {
         return List.copyOf(followers.values());
     }
 
+    /** The followers that take part in rollouts. */
+    List<Follower> ofTags() {
+        return all(Follower.class).stream()
+                .filter(follower -> !follower.subscription().pinsVersion())
+                .toList();
+    }
+
     <T extends FolderWorker> List<T> all(Class<T> kind) {
         return all().stream().filter(kind::isInstance).map(kind::cast).toList();
     }

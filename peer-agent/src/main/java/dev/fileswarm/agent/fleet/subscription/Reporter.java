@@ -71,7 +71,7 @@ final class Reporter {
         }
         Set<SubscriberReport> reports = new HashSet<>();
         Map<Follower, Follower.Snapshot> snapshots = new HashMap<>();
-        for (Follower follower : followers.all(Follower.class)) {
+        for (Follower follower : followers.ofTags()) {
             Follower.Snapshot snapshot = follower.snapshot();
             snapshots.put(follower, snapshot);
             reportOf(follower, snapshot).ifPresent(reports::add);

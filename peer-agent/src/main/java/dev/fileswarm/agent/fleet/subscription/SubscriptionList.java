@@ -40,6 +40,9 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     /** Releases before 0.4.0 refuse this format. They would ignore {@code attachable}, and delete versions that are in use. */
     private static final int FORMAT_WITH_ATTACHABLE = 2;
 
+    /** Releases before 0.5.0 refuse this format. Pins have a list of their own, or those would call the file damaged. */
+    private static final int FORMAT_WITH_PINS = 3;
+
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
@@ -47,17 +50,27 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     private record Contents(
             int format,
             List<Subscription> subscriptions,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Subscription> archives) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Subscription> archives,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Subscription> pins) {
         Contents {
             subscriptions = List.copyOf(subscriptions);
             archives = archives == null ? List.of() : List.copyOf(archives);
+            pins = pins == null ? List.of() : List.copyOf(pins);
         }
 
         static Contents of(List<Subscription> all) {
             return new Contents(
-                    all.stream().anyMatch(Subscription::attachable) ? FORMAT_WITH_ATTACHABLE : FORMAT,
-                    all.stream().filter(one -> !one.archive()).toList(),
-                    all.stream().filter(Subscription::archive).toList());
+                    formatOf(all),
+                    all.stream()
+                            .filter(one -> !one.archive() && !one.pinsVersion())
+                            .toList(),
+                    all.stream().filter(Subscription::archive).toList(),
+                    all.stream().filter(Subscription::pinsVersion).toList());
+        }
+
+        private static int formatOf(List<Subscription> all) {
+            if (all.stream().anyMatch(Subscription::pinsVersion)) return FORMAT_WITH_PINS;
+            return all.stream().anyMatch(Subscription::attachable) ? FORMAT_WITH_ATTACHABLE : FORMAT;
         }
     }
 
@@ -68,10 +81,11 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         String problem;
         try {
             Contents contents = JSON.readValue(Files.readAllBytes(file), Contents.class);
-            if (contents != null && (contents.format() == FORMAT || contents.format() == FORMAT_WITH_ATTACHABLE))
+            if (contents != null && contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_PINS)
                 return new SubscriptionList(
                         configured,
-                        Stream.concat(contents.subscriptions().stream(), contents.archives().stream())
+                        Stream.of(contents.subscriptions(), contents.archives(), contents.pins())
+                                .flatMap(List::stream)
                                 .toList());
             problem = " is of another release";
         } catch (JacksonException e) {

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.BucketAccess;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -58,6 +59,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     private final Followers followers;
     private final Reporter reporter;
     private final TrackerSync sync;
+    private final Pins pins;
     private final ChangeSignal stateChanges = new ChangeSignal();
 
     /** Changed under the lock of this object. */
@@ -110,6 +112,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                 }));
         this.reporter = new Reporter(tracker.subscriptions(), artifacts, followers, changes);
         this.sync = new TrackerSync(tracker.subscriptions(), artifacts, followers, reporter, notices);
+        this.pins = new Pins(artifacts, followers);
     }
 
     /** Starts to follow the subscriptions. A home that has never had one makes no call to the tracker. */
@@ -138,15 +141,15 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         requireOpen();
         SubscriptionList before = list;
         SubscriptionList after = before.with(subscription);
+        if (subscription.pinsVersion()) {
+            pin(subscription, after);
+            return;
+        }
         if (subscription.archive()) TrackerProblems.requireFeature(tracker, TrackerFeature.ARCHIVES, "--archive");
         if (subscription.attachable())
             TrackerProblems.requireFeature(tracker, TrackerFeature.ATTACHABLE, "--attachable");
         artifacts.pinOwner(subscription.pattern().owner());
-        if (subscription.bucket().isEmpty()) {
-            requireFolder(subscription);
-            known.findInherited(subscription);
-            known.setUp(subscription);
-        }
+        if (subscription.bucket().isEmpty()) setUpFolder(subscription);
         change(after, subscription);
         try {
             sync.sync();
@@ -158,6 +161,23 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         } finally {
             startLoops();
         }
+    }
+
+    /** The tracker hears in the background that the folder no longer follows a tag. */
+    @GuardedBy("this")
+    private void pin(Subscription pin, SubscriptionList after)
+            throws AgentException, IOException, InterruptedException {
+        ArtifactVersion version = pins.require(pin);
+        setUpFolder(pin);
+        change(after, pin);
+        pins.assign(pin, version);
+        startLoops();
+    }
+
+    private void setUpFolder(Subscription subscription) throws AgentException, IOException {
+        requireFolder(subscription);
+        known.findInherited(subscription);
+        known.setUp(subscription);
     }
 
     @Override
@@ -265,6 +285,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         sync.loop().start();
         sync.loop().wake();
         reporter.loop().start();
+        pins.loop().start();
+        pins.loop().wake();
     }
 
     @GuardedBy("this")
@@ -297,6 +319,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
 
     private Advice whyUnassigned(Subscription subscription) {
         if (known.hasLostState(subscription)) return Advice.of(Reasons.lostState(subscription));
+        if (subscription.pinsVersion()) return pins.whyUnassigned(subscription);
         String hint = hints.get(subscription.pattern());
         return Objects.requireNonNullElse(
                 sync.problemOf(subscription),
@@ -326,6 +349,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
     @Override
     public void on(FeedEvent event) {
         if (event instanceof FeedEvent.Opened || event instanceof FeedEvent.Resync) sync.reconnected();
+        if (event instanceof FeedEvent.Opened || event instanceof FeedEvent.ReadersChanged)
+            pins.loop().wake();
         if (event instanceof FeedEvent.Assigned || event instanceof FeedEvent.ReadersChanged)
             sync.loop().wake();
     }
@@ -338,6 +363,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
             followers.close();
             sync.loop().stop();
             reporter.loop().stop();
+            pins.loop().stop();
         } catch (InterruptedException e) {
             wasInterrupted = true;
         } finally {

@@ -96,7 +96,7 @@ final class TrackerSync {
 
     /** Sets what the next round registers. */
     void setSubscriptions(List<Subscription> wanted) {
-        subscriptions = List.copyOf(wanted);
+        subscriptions = wanted.stream().filter(one -> !one.pinsVersion()).toList();
         mustRegister.set(true);
     }
 
@@ -228,7 +228,7 @@ final class TrackerSync {
     @GuardedBy("lock")
     private void assignFollowers(List<Assignment> assignments, Map<SignedTag, ArtifactVersion> stillVerified)
             throws IOException {
-        Set<Follower> unassigned = new HashSet<>(followers.all(Follower.class));
+        Set<Follower> unassigned = new HashSet<>(followers.ofTags());
         for (Assignment assignment : assignments) {
             Follower follower = followers.followerOf(assignment.reference()).orElse(null);
             if (follower == null) continue; // this machine has not subscribed to it

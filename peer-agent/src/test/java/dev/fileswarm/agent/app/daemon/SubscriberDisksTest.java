@@ -71,6 +71,22 @@ class SubscriberDisksTest extends SubscriberFixture {
     }
 
     @Test
+    void an_attachable_folder_is_pinned_to_a_kept_version_on_a_full_disk() throws Exception {
+        try (SmallDisk _ = SmallDisk.mount(Files.createDirectory(into), 8 << 10)) {
+            subscribe(2, null);
+            rollOut("one");
+            ben().subscribe(Subscription.of(APP, into.toString()).asAttachable());
+            rollOut("two");
+            SmallDisk.fill(into.resolve("filler"));
+
+            ben().subscribe(Subscription.of(APP + ":v1", into.toString()).asAttachable());
+
+            await(State.LIVE, 1);
+            agents.stop("ben");
+        }
+    }
+
+    @Test
     void a_rollback_works_without_free_inodes() throws Exception {
         try (SmallDisk _ = SmallDisk.mount(Files.createDirectory(into), 8 << 10, 100)) {
             rollBackAfter(() -> assertThatThrownBy(() -> {

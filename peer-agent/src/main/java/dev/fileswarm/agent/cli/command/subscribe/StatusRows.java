@@ -37,6 +37,7 @@ final class StatusRows {
         fields.put("onUpdate", subscription.onUpdate());
         fields.put("configured", status.configured());
         progress.activity().ifPresent(activity -> fields.put("activity", RecordFields.of(activity)));
+        if (subscription.pinsVersion()) fields.put("pinned", true);
         if (subscription.archive()) {
             fields.put("archive", true);
             fields.put("archivedVersions", status.archivedVersions());
@@ -85,7 +86,8 @@ final class StatusRows {
         String live = status.liveVersion() == null ? "none" : "v" + status.liveVersion();
         Long wanted = status.wantedVersion();
         if (status.subscription().archive() && wanted != null) return "v" + wanted;
-        return wanted == null || wanted.equals(status.liveVersion()) ? live : live + " -> v" + wanted;
+        String versions = wanted == null || wanted.equals(status.liveVersion()) ? live : live + " -> v" + wanted;
+        return versions + (status.subscription().pinsVersion() ? " (pinned)" : "");
     }
 
     static String state(SubscriberProgress progress) {

@@ -44,12 +44,16 @@ import picocli.CommandLine.Spec;
             "DIR/current links to the live version, and is switched by one rename. OWNER/* follows all of an owner's artifacts,"
                     + " each in its own subfolder. Subscribing again changes the options, checks the files, and retries after a failure.",
             "",
+            "OWNER/NAME:vN pins the folder to one version, outside all rollouts, until you subscribe to a tag again."
+                    + " A version that the folder keeps needs no tracker.",
+            "",
             "The hook gets FILESWARM_ARTIFACT, FILESWARM_TAG, FILESWARM_VERSION, FILESWARM_PREVIOUS_VERSION and FILESWARM_PATH."
                     + " If it fails, the former version is restored.",
             "",
             "Examples:",
             "  fileswarm subscribe anna/model --into /srv/model --wait",
             "  fileswarm subscribe anna/app:stable --into app --on-update ./restart.sh",
+            "  fileswarm subscribe anna/model:v7 --into /srv/model --wait",
             "  fileswarm subscribe 'anna/*' --archive --into /srv/archive --keep 20",
             "  fileswarm subscribe 'anna/*' --archive --into s3://models/fileswarm"
         })
@@ -57,7 +61,10 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
     private static final List<String> FOREGROUND_OPTIONS =
             List.of("--ready-port", "--port-range", "--limit-up", "--limit-down");
 
-    @Parameters(index = "0", paramLabel = "OWNER/NAME[:TAG]", description = "What to follow. It need not exist yet.")
+    @Parameters(
+            index = "0",
+            paramLabel = "OWNER/NAME[:TAG]",
+            description = "The tag to follow, which need not exist yet, or :vN to pin a version.")
     String reference = "";
 
     @Option(
@@ -171,6 +178,8 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
         output().done((archive ? "archiving " : "subscribed to ") + subscription.reference() + " in "
                 + subscription.folder());
 
+        if (subscription.pinsVersion())
+            output().note("the folder is pinned, and takes no part in rollouts until you subscribe to a tag");
         if (onUpdate != null)
             HookAdvice.of(onUpdate, surroundings().environment()).ifPresent(output()::warn);
         LiveWait wait = new LiveWait(subscriptions, subscription, output());

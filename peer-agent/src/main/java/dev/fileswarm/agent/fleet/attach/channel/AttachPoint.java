@@ -71,7 +71,11 @@ public record AttachPoint(Path folder) {
         if (tag().equals(Optional.of(tag))) return;
         Files.createDirectories(file(""));
         Files.deleteIfExists(file("next"));
-        Files.move(Files.writeString(file("next"), tag.toString()), file("tag"), StandardCopyOption.ATOMIC_MOVE);
+        try {
+            Files.move(Files.writeString(file("next"), tag.toString()), file("tag"), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            if (tag().isEmpty()) throw e; // on a full disk, the former tag will do until the next call
+        }
     }
 
     public void disable() throws IOException {

@@ -37,6 +37,10 @@ public record Goal(
                 null);
     }
 
+    public static Goal pinned(ArtifactVersion v) {
+        return new Goal(v, v.number(), -1, true, "released", Map.of(), null);
+    }
+
     boolean isHalted() {
         return phase.equals("halted");
     }

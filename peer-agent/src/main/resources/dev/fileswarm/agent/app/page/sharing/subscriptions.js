@@ -20,6 +20,7 @@ import { ActionButton, Name, Pending } from '/page/widgets.js';
  * @property {string} artifact
  * @property {boolean} hasHook
  * @property {boolean} isConfigured
+ * @property {boolean} isPinned
  * @property {?number} liveVersion
  * @property {?number} wantedVersion
  * @property {{state: keyof typeof STATES, bytesDone: number, bytesTotal: number, reason: ?string}} progress
@@ -76,9 +77,9 @@ export function Subscriptions() {
 }
 
 /** @param {Followed} row */
-function stateBadge({ progress: { state, bytesDone, bytesTotal } }) {
+function stateBadge({ isPinned, progress: { state, bytesDone, bytesTotal } }) {
   const done = state === 'downloading' && bytesTotal > 0 ? ` ${percent(bytesDone / bytesTotal)}` : '';
-  return html`<${Badge} tone=${STATES[state].tone}>${STATES[state].word}${done}<//>`;
+  return html`<${Badge} tone=${STATES[state].tone}>${STATES[state].word}${done}${isPinned && !done ? ', pinned' : ''}<//>`;
 }
 
 /** @param {{row: Followed}} props */
@@ -118,7 +119,7 @@ export function SubscribeDialog({ reference: initial = '', onClose }) {
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Subscribe</button>`;
   return html`<${Dialog} title="Subscribe" onClose=${onClose} onSubmit=${subscribe} actions=${actions}>
     <label class="field">
-      Artifact, as owner/name or owner/name:tag
+      Artifact, as owner/name, owner/name:tag, or owner/name:v7 to pin a version
       <input name="reference" required value=${reference} onInput=${(/** @type {any} */ event) => setReference(event.target.value)} />
     </label>
     <label class="field">
@@ -126,7 +127,7 @@ export function SubscribeDialog({ reference: initial = '', onClose }) {
       <input name="folder" required value=${folder} onInput=${(/** @type {any} */ event) => setTypedFolder(event.target.value)} />
     </label>
     <p class="muted">
-      The link <code>current</code> in this folder always points to the tagged version. To run a command after each update, use
+      The link <code>current</code> in this folder always points to that version. To run a command after each update, use
       ${' '}<code>fileswarm subscribe --on-update</code>.
     </p>
     ${problem && html`<${Notice} tone="danger"><span class="wrap">${problem}</span><//>`}
