@@ -1,15 +1,12 @@
 package dev.fileswarm.tracker.rollout;
 
-import dev.fileswarm.tracker.artifact.Strategy;
-import java.util.ArrayList;
+import dev.fileswarm.agent.base.model.Strategy;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Ephemeral machines in {@link RolloutSimulationTest}. An autoscaler adds and evicts them in every phase, and the tracker notices a
@@ -28,21 +25,19 @@ final class AutoscaledFleet {
 
     final Set<Phase> joinedIn = EnumSet.noneOf(Phase.class);
 
-    private final int seed;
     private final SplittableRandom random;
-    private final List<SimulatedMachine> machines = new ArrayList<>();
-    private final Set<SimulatedMachine> dead = new HashSet<>();
-    private final Set<Integer> deadlyMoves = new HashSet<>();
-    private final List<RecordedMove> history = new ArrayList<>();
+    private final SimulatedTracker tracker;
+    private final List<SimulatedAgent> machines;
+    private final Set<SimulatedAgent> dead = new HashSet<>();
 
-    private Strategy strategy;
-    private RolloutState state;
+    private long lastGood;
     private Version version;
     private int created;
     private int killed;
 
     AutoscaledFleet(int seed) {
-        this.seed = seed;
+        tracker = new SimulatedTracker(seed);
+        machines = tracker.fleet;
         random = new SplittableRandom(seed);
     }
 
@@ -53,17 +48,11 @@ final class AutoscaledFleet {
         int canaries = random.nextInt(1, 4);
         int batch = random.nextInt(1, 4);
         boolean hasBatch = next == Version.SPARES_CANARIES || random.nextBoolean();
-        strategy = new Strategy(
+        tracker.push(new Strategy(
                 Integer.toString(canaries),
-                null,
-                random.nextBoolean(),
-                hasBatch ? Integer.toString(batch) : null,
                 random.nextInt(4) == 0,
-                null,
-                false);
-        state = RolloutState.start(strategy, state == null ? null : state.batch());
-        history.add(RecordedMove.of(null, state.phase(), 0).withRollout(null, state.phase(), SIZE));
-        if (next != Version.GOOD) deadlyMoves.add(move());
+                hasBatch ? Integer.toString(batch) : null,
+                random.nextBoolean()));
 
         for (int step = 0; step < STEPS; step++) step();
 
@@ -72,10 +61,11 @@ final class AutoscaledFleet {
             case KILLS_ALL -> hasBatch ? Math.min(canaries, batch) : canaries;
             case SPARES_CANARIES -> batch + 1;
         };
-        require(killed <= allowed, "a version reaches no more machines than its strategy allows");
-        require(
-                state.phase() == (next == Version.GOOD ? Phase.RELEASED : Phase.HALTED),
+        tracker.require(killed <= allowed, "a version reaches no more machines than its strategy allows");
+        tracker.require(
+                tracker.state().phase() == (next == Version.GOOD ? Phase.RELEASED : Phase.HALTED),
                 "a good version is released, and a deadly one halted");
+        if (next == Version.GOOD) lastGood = tracker.version();
         return killed;
     }
 
@@ -85,92 +75,63 @@ final class AutoscaledFleet {
             join();
             return;
         }
-        SimulatedMachine machine = machines.get(random.nextInt(machines.size()));
+        SimulatedAgent machine = machines.get(random.nextInt(machines.size()));
         if (dice < 30) operate();
         else if (dice < 35 || (dead.contains(machine) && dice < 200)) remove(machine);
         else if (!dead.contains(machine)) act(machine);
     }
 
     private void operate() {
-        state = state.phase() == Phase.HALTED && version == Version.GOOD
-                ? state.retry(machines.stream().map(machine -> machine.name).collect(Collectors.toSet()))
-                : state.promote(strategy, List.of());
+        if (tracker.state().phase() == Phase.HALTED && version == Version.GOOD) tracker.retry();
+        else tracker.promote();
         advance();
     }
 
-    /** The agent's side of this start is NewSubscriberTest's subject. Here the tracker has to name a version that is safe. */
     private void join() {
-        SimulatedMachine machine = new SimulatedMachine("pod" + created++, false);
-        machines.add(machine);
-        joinedIn.add(state.phase());
+        SimulatedAgent machine = new SimulatedAgent("pod" + created++, tracker, new SimulatedFolder(), false);
+        joinedIn.add(tracker.state().phase());
         advance();
-        int first = state.phaseFor(machine.name) == Phase.RELEASED
-                ? move()
-                : newestEarlierMove(move -> history.get(move - 1).outcome() == RecordedMove.Outcome.GOOD);
-        require(
-                !deadlyMoves.contains(first) && first >= newestEarlierMove(move -> !deadlyMoves.contains(move)),
-                "a newcomer gets the last good version");
-        if (machines.stream().anyMatch(holder -> holder.runs(first) && !dead.contains(holder)))
-            machine.startWith(first);
-    }
-
-    /** 0 if there is none. */
-    private int newestEarlierMove(IntPredicate condition) {
-        return IntStream.range(1, move()).filter(condition).max().orElse(0);
+        if (tracker.state().phase() == Phase.RELEASED || lastGood == 0) return;
+        machine.hear();
+        for (int tick = 0; tick < 20 && !machine.runs(lastGood); tick++) machine.work(/* fails= */ false);
+        tracker.require(machine.runs(lastGood), "a newcomer gets the last good version");
     }
 
     /** An eviction, or the end of a lease. */
-    private void remove(SimulatedMachine machine) {
+    private void remove(SimulatedAgent machine) {
         machines.remove(machine);
         dead.remove(machine);
         advance();
     }
 
-    private void act(SimulatedMachine machine) {
+    private void act(SimulatedAgent machine) {
         switch (random.nextInt(3)) {
-            case 0 -> machine.hear(SimulatedMachine.Assignment.of(move(), state, machine.name));
+            case 0 -> machine.hear();
             case 1 -> {
                 machine.report();
                 advance();
             }
             default -> {
-                if (!machine.isStaged() || machine.hasReported()) machine.work(/* fails= */ false);
+                for (int tick = 0; tick < 6; tick++) machine.work(/* fails= */ false);
             }
         }
         boolean isSpared = version == Version.GOOD
-                || (version == Version.SPARES_CANARIES && state.canaries().contains(machine.name));
-        if (machine.isSwitchingTo(move()) && !isSpared) {
+                || (version == Version.SPARES_CANARIES
+                        && tracker.state().canaries().contains(machine.name));
+        if (Objects.equals(machine.folder.linked, tracker.version()) && !isSpared) {
             dead.add(machine);
             killed++;
         }
     }
 
     private void advance() {
-        List<Participant> known = machines.stream()
-                .map(machine -> machine.participantIn(move(), state.attempt()))
-                .toList();
-        RolloutState former = state;
-        state = former.advance(strategy, known);
-        require(
-                state.equals(former) || state.advance(strategy, known).equals(state),
+        RolloutState former = tracker.state();
+        tracker.advance();
+        RolloutState next = tracker.state();
+        tracker.require(
+                next.equals(former)
+                        || next.advance(tracker.strategy(), tracker.participants())
+                                .equals(next),
                 "a second tracker would change nothing");
-        RecordedMove last = history.removeLast();
-        history.add(last.withRollout(null, state.phase(), SIZE)
-                .withCounts(new RecordedMove.Tally(
-                        Participant.names(known, one -> one.is(SubscriberState.LIVE))
-                                .size(),
-                        Set.of(),
-                        state.losses().names().size(),
-                        List.of())));
-    }
-
-    private int move() {
-        return history.size();
-    }
-
-    private void require(boolean holds, String rule) {
-        if (!holds)
-            throw new AssertionError(
-                    "seed %d breaks '%s' with %s: %s, %s".formatted(seed, rule, version, strategy, state));
     }
 }

@@ -2,49 +2,75 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.tracker.artifact.Strategy;
+import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.fleet.subscription.state.Cause;
+import dev.fileswarm.agent.fleet.subscription.state.Step;
+import dev.fileswarm.tracker.rollout.FaultyFleet.Occurrence;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Seeded rollouts in batches, with machines that fail, vanish and return, and an operator who retries, promotes and moves the tag. */
+/** Seeded rollouts, in which the agent's state machine runs against the tracker's. {@code -Drollout.seeds} sets their number. */
 class RolloutSimulationTest {
     private static final int SEEDS = Integer.getInteger("rollout.seeds", 150);
-    private static final int STEPS = 3_000;
 
     @Test
     void no_rollout_exceeds_its_batch_or_passes_a_failure_and_each_ends_once_the_fleet_is_well() {
-        Set<Phase> seen = EnumSet.noneOf(Phase.class);
-        int fullBatches = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            Simulation simulation = new Simulation(seed, /* isAttachable= */ false);
-            for (int step = 0; step < STEPS; step++) {
-                simulation.step();
-                seen.add(simulation.state.phase());
-            }
-            simulation.recover();
-            if (simulation.mostSwitching == simulation.limit) fullBatches++;
-        }
-        assertThat(seen).containsExactly(Phase.values());
-        assertThat(fullBatches).as("runs that used the whole batch").isGreaterThan(SEEDS / 2);
+        Map<Object, Long> runs = run(FaultyFleet.Kind.IN_BATCHES, SEEDS);
+
+        assertThat(runs.keySet())
+                .containsAll(List.of(Phase.values()))
+                .contains(Cause.NO_DISK, Cause.STALLED, Occurrence.THIRD_VERSION_IN_HALT);
+        assertThat(runs.get(Occurrence.FULL_BATCH)).isGreaterThan(SEEDS / 2);
     }
 
     @Test
     void while_hooks_come_and_go_only_a_judged_switch_or_a_promotion_ends_the_canary_phase() {
-        int skips = 0;
-        int dismissals = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            Simulation simulation = new Simulation(seed, /* isAttachable= */ true);
-            for (int step = 0; step < STEPS; step++) simulation.step();
-            simulation.recover();
-            skips += simulation.skips;
-            dismissals += simulation.dismissals;
+        Map<Object, Long> runs = run(FaultyFleet.Kind.ATTACHABLE, SEEDS);
+
+        assertThat(List.of(Occurrence.SKIPPED_CANARIES, Occurrence.DISMISSED_CANARY))
+                .allMatch(occurrence -> runs.get(occurrence) > SEEDS / 10);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAST_TAG", "SHARED_FOLDERS"})
+    void subscribers_keep_their_promises_through_crashes_failed_hooks_and_rollbacks(FaultyFleet.Kind kind) {
+        Map<Object, Long> runs = run(kind, SEEDS / 2);
+
+        assertThat(runs.keySet())
+                .containsAll(Stream.of(Step.class.getDeclaredClasses())
+                        .filter(Class::isRecord)
+                        .toList());
+    }
+
+    @Test
+    void a_machine_makes_progress_however_often_the_tag_moves() {
+        for (int seed = 0; seed < SEEDS / 10; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            SimulatedTracker tracker = new SimulatedTracker(seed);
+            SimulatedAgent slow = new SimulatedAgent("slow", tracker, new SimulatedFolder(), false);
+            slow.downloadTicks = 100;
+            int pushTicks = random.nextInt(7, slow.downloadTicks);
+            for (int tick = 0; tick < 1_000; tick++) {
+                if (tick % pushTicks == 0) tracker.push(Strategy.NONE);
+                slow.hear();
+                slow.work(/* fails= */ false);
+                slow.report();
+                tracker.require(
+                        slow.judgedVersions() >= tick / (slow.downloadTicks * 3 / 2),
+                        "each download ends with a switch");
+                tracker.require(
+                        slow.folder.record.versions().size() <= SimulatedFolder.KEEP + 1, "old versions are deleted");
+            }
         }
-        assertThat(List.of(skips, dismissals)).allMatch(count -> count > SEEDS / 10);
     }
 
     @Test
@@ -65,178 +91,11 @@ class RolloutSimulationTest {
         assertThat(List.of(killedCanaries, killedOthers)).allMatch(killed -> killed >= seeds);
     }
 
-    private static final class Simulation {
-        private final int seed;
-        private final SplittableRandom random;
-        private final List<SimulatedMachine> fleet;
-        private final String batch;
-        private final int limit;
-        private final boolean hasGroup;
-        private final boolean isAttachable;
-        private Strategy strategy;
-        private RolloutState state;
-        private int move;
-        private boolean promoted;
-        private boolean skippedCanaries;
-        private int skips;
-        private int dismissals;
-        private long mostSwitching;
-
-        Simulation(int seed, boolean isAttachable) {
-            this.isAttachable = isAttachable;
-            this.seed = seed;
-            random = new SplittableRandom(seed);
-            hasGroup = random.nextBoolean();
-            fleet = IntStream.range(0, random.nextInt(4, 13))
-                    .mapToObj(i -> new SimulatedMachine("m" + i, hasGroup && i < 3))
-                    .toList();
-            boolean isShare = random.nextBoolean();
-            limit = isShare ? fleet.size() / 4 : random.nextInt(1, 4);
-            batch = isShare ? "25%" : Integer.toString(limit);
-            moveTag();
-        }
-
-        void step() {
-            SimulatedMachine machine = fleet.get(random.nextInt(fleet.size()));
-            int dice = random.nextInt(1_000);
-            if (dice < 1) moveTag();
-            else if (dice < 5) retry();
-            else if (dice < 15) promote();
-            else if (dice < 25) machine.vanish();
-            else if (dice < 60) machine.online = true;
-            else if (dice < 150) advance();
-            else if (dice < 220 && isAttachable) machine.hasHook = random.nextInt(3) == 0;
-            else if (machine.online) act(machine);
-            checkBatch();
-        }
-
-        /** All machines return at once, and nothing fails any more. */
-        void recover() {
-            retry();
-            fleet.forEach(machine -> machine.online = true);
-            for (int round = 0; round < 10 * fleet.size(); round++) {
-                for (SimulatedMachine machine : fleet) {
-                    tell(machine);
-                    machine.work(/* fails= */ false);
-                    machine.report();
-                    checkBatch();
-                }
-                advance();
-                promote();
-            }
-            require(fleet.stream().allMatch(machine -> machine.runs(move)), "every machine runs the version");
-            require(state.phase() == Phase.RELEASED && !state.isOpen(), "the rollout is over");
-        }
-
-        private void act(SimulatedMachine machine) {
-            switch (random.nextInt(3)) {
-                case 0 -> tell(machine);
-                case 1 -> machine.report();
-                default -> machine.work(/* fails= */ random.nextInt(25) == 0);
-            }
-        }
-
-        private void tell(SimulatedMachine machine) {
-            machine.hear(SimulatedMachine.Assignment.of(move, state, machine.name));
-        }
-
-        private void moveTag() {
-            move++;
-            promoted = false;
-            skippedCanaries = false;
-            strategy = random.nextInt(4) == 0
-                    ? new Strategy(null, null, false, batch, false, null, true)
-                    : new Strategy(
-                            random.nextBoolean() ? batch : "4",
-                            hasGroup ? "first" : null,
-                            random.nextBoolean(),
-                            batch,
-                            random.nextInt(4) == 0,
-                            1L,
-                            false);
-            state = RolloutState.start(strategy, state == null ? null : state.batch());
-        }
-
-        private void retry() {
-            fleet.forEach(machine -> machine.writtenOff |= !machine.online);
-            state = state.retry(fleet.stream()
-                    .filter(machine -> machine.online)
-                    .map(machine -> machine.name)
-                    .collect(Collectors.toSet()));
-        }
-
-        private void promote() {
-            if (isAttachable) advance();
-            RolloutState former = state;
-            promoted |= state.phase() == Phase.PAUSED;
-            state = state.promote(strategy, known());
-            if (former.phase() != Phase.CANARY || state.phase() == Phase.CANARY) return;
-            require(former.canaries().isEmpty(), "a promotion passes no canary");
-            skippedCanaries = true;
-            skips++;
-        }
-
-        private List<Participant> known() {
-            return fleet.stream()
-                    .map(machine -> machine.participantIn(move, state.attempt()))
-                    .toList();
-        }
-
-        private void advance() {
-            List<Participant> known = known();
-            RolloutState former = state;
-            fleet.forEach(machine -> machine.writtenOff |=
-                    !machine.online && former.batch().finishing().contains(machine.name));
-            state = former.advance(strategy, known);
-            require(state.advance(strategy, known).equals(state), "a second tracker would change nothing");
-            require(!strategy.rollback() || state.phase() != Phase.HALTED, "a rollback does not halt");
-            for (Participant one : known) {
-                checkCanary(one, former);
-                if (!one.is(SubscriberState.LIVE) && state.maySwitch(one.name()) && !former.maySwitch(one.name()))
-                    checkAdmission(one, known, former);
-            }
-        }
-
-        private void checkCanary(Participant one, RolloutState former) {
-            boolean was = former.canaries().contains(one.name());
-            boolean is = state.canaries().contains(one.name());
-            if (is && !was) require(one.isJudge(), "a new canary has a hook");
-            if (was && !is && former.maySwitch(one.name()) && state.phase() == former.phase()) {
-                require(state.reassignedSince(former).contains(one.name()), "a dismissed canary is told");
-                dismissals++;
-            }
-        }
-
-        private void checkAdmission(Participant admitted, List<Participant> known, RolloutState former) {
-            require(
-                    state.phase() != former.phase()
-                            || state.reassignedSince(former).contains(admitted.name()),
-                    "an admitted machine is told");
-            if (strategy.rollback()) return;
-            require(known.stream().noneMatch(one -> one.is(SubscriberState.FAILED)), "no failure is passed");
-            if (state.canaries().contains(admitted.name())) {
-                require(admitted.inCanaryGroup() == hasGroup, "the canaries are from the group");
-            } else if (!skippedCanaries) {
-                require(promoted || !strategy.pause(), "only canaries switch before the promotion");
-                require(
-                        fleet.stream().anyMatch(machine -> machine.hasJudged(move))
-                                && fleet.stream()
-                                        .filter(machine -> state.canaries().contains(machine.name))
-                                        .allMatch(machine -> machine.hasJudged(move)),
-                        "the canaries go first");
-            }
-        }
-
-        private void checkBatch() {
-            long switching = fleet.stream()
-                    .filter(machine -> machine.isSwitching() && !machine.writtenOff)
-                    .count();
-            mostSwitching = Math.max(mostSwitching, switching);
-            require(switching <= limit, "the batch is not exceeded");
-        }
-
-        private void require(boolean holds, String rule) {
-            if (!holds) throw new AssertionError("seed %d breaks '%s': %s, %s".formatted(seed, rule, strategy, state));
-        }
+    /** Returns how many runs have reached each phase, step, cause and occurrence. */
+    private static Map<Object, Long> run(FaultyFleet.Kind kind, int seeds) {
+        return IntStream.range(0, seeds)
+                .mapToObj(seed -> new FaultyFleet(seed, kind).run())
+                .flatMap(Set::stream)
+                .collect(Collectors.groupingBy(reached -> reached, Collectors.counting()));
     }
 }

@@ -1,0 +1,26 @@
+package dev.fileswarm.tracker.artifact;
+
+import dev.fileswarm.tracker.peer.PeerInfo;
+import java.util.List;
+
+/** Makes tags for tests that have no store. */
+public final class TestTags {
+    private TestTags() {}
+
+    public static CurrentTag of(PeerInfo owner, TagMove move) {
+        ArtifactDocument artifact = new ArtifactDocument(
+                "",
+                owner.name().key(),
+                "model",
+                "",
+                List.of(),
+                move.number(),
+                move.counter(),
+                0,
+                null,
+                move,
+                List.of(),
+                null);
+        return new CurrentTag(owner, artifact, move, Audience.PUBLIC);
+    }
+}

@@ -1,0 +1,316 @@
+package dev.fileswarm.tracker.rollout;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.fleet.subscription.state.Action;
+import dev.fileswarm.agent.fleet.subscription.state.Cause;
+import dev.fileswarm.agent.fleet.subscription.state.ConsumerView;
+import dev.fileswarm.agent.fleet.subscription.state.Event;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
+import dev.fileswarm.agent.fleet.subscription.state.Setup;
+import dev.fileswarm.agent.fleet.subscription.state.Status;
+import dev.fileswarm.agent.fleet.subscription.state.Step;
+import dev.fileswarm.agent.fleet.subscription.state.SubscriberMachine;
+import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
+import dev.fileswarm.agent.fleet.subscription.state.Target;
+import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.Subscription;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Runs the agent's real {@link SubscriberMachine} on a simulated folder, network and server, one action at a time. It hears and
+ * reports only when it is told to. After each action, it checks the subscriber's promises against what has really happened.
+ */
+final class SimulatedAgent {
+
+    private static final Reference MODEL = Reference.parse("anna/model");
+    private static final Subscription WITH_HOOK =
+            new Subscription("anna/model", "/srv/model", SimulatedFolder.KEEP, null, "reload", 60, false);
+    private static final Subscription ATTACHABLE =
+            Subscription.of("anna/model", "/srv/model").asAttachable();
+    private static final int SLEEP_TICKS = 8;
+
+    final String name;
+    final SimulatedFolder folder;
+
+    /** The steps and causes that this agent has been in. */
+    final Set<Object> seen = new HashSet<>();
+
+    boolean online = true;
+    boolean inCanaryGroup;
+    boolean hasSource = true;
+    boolean isServerDead;
+    int downloadTicks = 2;
+
+    /** Whether the rollout has stopped waiting for its running switch, as by a retry while it was offline. */
+    boolean writtenOff;
+
+    private final SimulatedTracker tracker;
+    private final Subscription subscription;
+    private final Deque<Action> actions = new ArrayDeque<>();
+    private final Set<Long> judged = new HashSet<>();
+
+    private SubscriberState state;
+    private SubscriberState reported;
+    private Report lastReport;
+    private int homes;
+    private boolean isInherited;
+    private boolean hasConsumer;
+    private int ticksOfAction;
+
+    /** The version that a hook has loaded, unless one has begun or failed since. */
+    private Long loaded;
+
+    /** Whether a switch has taken a working server out of service. */
+    private boolean isSwitching;
+
+    /** Whether the hook has failed in both directions in the running switch. */
+    private boolean hasFailedTwice;
+
+    SimulatedAgent(String name, SimulatedTracker tracker, SimulatedFolder folder, boolean isAttachable) {
+        this.name = name;
+        this.tracker = tracker;
+        this.folder = folder;
+        this.subscription = isAttachable ? ATTACHABLE : WITH_HOOK;
+        tracker.fleet.add(this);
+        restart();
+    }
+
+    /** A crash, after which only the folder is left. */
+    void restart() {
+        unlock();
+        actions.clear();
+        ticksOfAction = 0;
+        hasFailedTwice = false;
+        reported = null;
+        state = SubscriberState.initial(new Setup(subscription, MODEL, name + "/" + homes), false);
+        setConsumer(hasConsumer);
+        advance(new Event.Cancelled());
+    }
+
+    /** A new pod, with a new home and server, takes over the folder. */
+    void replaceHome() {
+        homes++;
+        lastReport = null; // the tracker keeps reports by membership
+
+        isInherited = !isAttachable();
+        loaded = null;
+        isSwitching = false;
+        restart();
+    }
+
+    void setConsumer(boolean isAttached) {
+        hasConsumer = isAttached && folder.record.live() != null;
+        observe(new Event.ConsumersChanged(new ConsumerView(
+                hasConsumer ? List.of(new Attachment("server", folder.record.live(), true, false)) : List.of(), null)));
+    }
+
+    void hear() {
+        boolean lacksVersion = folder.linked == null
+                || state.settledVersion(() -> Optional.of(folder.record), isInherited)
+                        .isEmpty();
+        observe(new Event.Assigned(tracker.goalOf(name, lacksVersion)));
+    }
+
+    void report() {
+        if (state.goal() == null) return;
+        reported = state;
+        Cause cause = state.status().cause();
+        Long linked = folder.linked;
+        Attachments attachments = isAttachable()
+                ? new Attachments(0, List.of(), state.hasHook(), state.isJudged(linked), state.hasWithdrawn())
+                : null;
+        lastReport = new Report(
+                state.goal().counter(),
+                state.goal().attempt(),
+                dev.fileswarm.tracker.rollout.SubscriberState.parse(
+                        cause.state().name()),
+                linked,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                attachments,
+                cause.isBlocking(),
+                linked != null && state.isConfirmed(linked));
+    }
+
+    /** Spends one tick on the next action. If {@code fails} is set, a download or a hook that ends in this tick fails. */
+    void work(boolean fails) {
+        Event.Result result = perform(actions.getFirst(), fails);
+        ticksOfAction++;
+        if (result != null) {
+            ticksOfAction = 0;
+            actions.removeFirst();
+            if (actions.isEmpty()) advance(result);
+        }
+        if (isLive() && !isAttachable())
+            require(runs(state.goal().version().number()), "live means that the subscriber's own hook has succeeded");
+        seen.add(state.status().cause());
+    }
+
+    /** Returns null while the action goes on. */
+    private Event.Result perform(Action action, boolean fails) {
+        boolean isObsolete = SubscriberMachine.isObsolete(state);
+        return switch (action) {
+            case Action.Open _ -> open();
+            case Action.Close _ -> done(this::unlock);
+            case Action.Sleep _ -> isObsolete || ticksOfAction >= SLEEP_TICKS ? new Event.Done() : null;
+            case Action.Stage stage -> stage(stage.target(), isObsolete, fails);
+            case Action.Prepare prepare
+            when !prepare.awaitsReport() || state.isReportedBy(reported) -> new Event.Done();
+            case Action.Prepare _ -> isObsolete ? new Event.Cancelled() : null;
+            case Action.ReadHistory _ -> new Event.HistoryRead(tracker.history());
+            case Action.Save save -> done(() -> folder.record = save.record());
+            case Action.Link link -> done(() -> link(link.version()));
+            case Action.RunHooks hooks -> runHooks(hooks.change(), fails || isServerDead || isObsolete);
+            case Action.Settle _ -> done(this::settle);
+            case Action.Check _ -> new Event.Examined(null);
+            case Action.Prune prune -> done(() -> folder.prune(prune.wanted()));
+            case Action.MoveConsumers _, Action.TendCurrent _, Action.Notify _ -> new Event.Done();
+        };
+    }
+
+    private Event.Result open() {
+        if (!folder.isMounted) return new Event.Failed(Status.of(Cause.NO_DISK));
+        if (folder.lockedBy != null) return new Event.Failed(Status.of(Cause.OTHER_AGENT));
+        folder.lockedBy = name;
+        if (folder.record.pending() == null) isSwitching = false;
+        return new Event.Opened(isInherited, false);
+    }
+
+    private void unlock() {
+        if (name.equals(folder.lockedBy)) folder.lockedBy = null;
+    }
+
+    private Event.Result stage(Target target, boolean isObsolete, boolean fails) {
+        long version = target.version().number();
+        if (folder.has(version)) return new Event.Examined(null);
+        if (isObsolete) return new Event.Cancelled();
+        observe(new Event.Progressed(Status.of(hasSource ? Cause.DOWNLOADING : Cause.STALLED)));
+        if (ticksOfAction < downloadTicks || (!hasSource && target.purpose() != Target.Purpose.FIRST)) return null;
+        if (fails || !hasSource) return new Event.Failed(Status.of(Cause.IO_ERROR, "the download has failed"));
+        folder.add(version);
+        return new Event.Examined(null);
+    }
+
+    private void link(Long version) {
+        require(version == null || folder.has(version), "current points to a whole version");
+        folder.linked = version;
+    }
+
+    private Event.Result runHooks(FolderRecord.Switch change, boolean fails) {
+        if (change.to() == null) return new Event.HooksEnded(null, false);
+        if (ticksOfAction == 0) {
+            boolean isFirstVersion = change.counter() < 0;
+            if (loaded != null && !isFirstVersion && !change.isRevert() && change.wasResumed() == null)
+                isSwitching = true;
+            loaded = null;
+            return null;
+        }
+        boolean hasHook = hasConsumer || !isAttachable();
+        if (hasHook && fails) {
+            hasFailedTwice = change.isRevert();
+            return new Event.HooksEnded("the hook has failed", false);
+        }
+        loaded = change.to();
+        if (hasHook) judged.add(loaded);
+        return new Event.HooksEnded(null, hasHook);
+    }
+
+    private void settle() {
+        isInherited = false;
+        isSwitching = false;
+        Goal goal = state.goal();
+        if (hasFailedTwice && goal != null && folder.record.failure().counter() == goal.counter()) {
+            Long lastGood = tracker.lastGoodAt(goal.counter());
+            require(
+                    lastGood == null || !folder.has(lastGood) || lastGood.equals(folder.linked),
+                    "after a failure in both directions, current is the last good version");
+        }
+        hasFailedTwice = false;
+    }
+
+    private void advance(Event.Result result) {
+        SubscriberMachine.Transition transition =
+                SubscriberMachine.advance(state, name.equals(folder.lockedBy) ? folder.view() : state.folder(), result);
+        state = transition.state();
+        actions.addAll(transition.actions());
+        seen.add(state.step().getClass());
+        if (state.step() instanceof Step.Switching(FolderRecord.Switch change) && change.wasResumed() == null)
+            checkSwitch(change.version(), state.goal());
+    }
+
+    private void checkSwitch(long version, Goal goal) {
+        require(
+                !tracker.wasRolledBack(version, goal.counter()),
+                "only a person brings back a version that was rolled back");
+        require(
+                version == goal.version().number() || tracker.wasReleased(version),
+                "a version other than the tag's was released");
+        writtenOff = false;
+    }
+
+    private void observe(Event.Input input) {
+        state = SubscriberMachine.observe(state, input);
+    }
+
+    private static Event.Result done(Runnable effect) {
+        effect.run();
+        return new Event.Done();
+    }
+
+    private void require(boolean holds, String rule) {
+        if (!holds) tracker.require(false, rule + ", on " + name);
+    }
+
+    Report lastReport() {
+        return lastReport;
+    }
+
+    boolean isAttachable() {
+        return subscription.attachable();
+    }
+
+    boolean isLive() {
+        return state.status().cause() == Cause.LIVE;
+    }
+
+    boolean runs(long version) {
+        return Objects.equals(loaded, version);
+    }
+
+    boolean hasJudged(long version) {
+        return judged.contains(version);
+    }
+
+    int judgedVersions() {
+        return judged.size();
+    }
+
+    boolean isSwitching() {
+        return isSwitching;
+    }
+
+    @Override
+    public String toString() {
+        return "%n%s: %s, %s at move %s, current v%s, loaded v%s"
+                .formatted(
+                        name,
+                        state.step().getClass().getSimpleName(),
+                        state.status().cause(),
+                        state.goal() == null ? null : state.goal().counter(),
+                        folder.linked,
+                        loaded);
+    }
+}
