@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -110,6 +111,20 @@ class SubscriptionHooksTest extends SubscriberFixture {
 
         await(State.FAILED, 1);
         assertThat(isRunning(hookRuns().getFirst())).isFalse();
+    }
+
+    @Test
+    void a_worker_that_an_error_ends_is_started_again_and_completes_its_switch() throws Exception {
+        subscribe(2, HOOK);
+        AtomicBoolean hasThrown = new AtomicBoolean();
+        agents.running("ben").onLine = line -> {
+            if (line.contains("running the hook") && !hasThrown.getAndSet(true)) throw new StackOverflowError();
+        };
+
+        rollOut("one");
+
+        assertThat(hasThrown).isTrue();
+        assertThat(hookRuns()).containsExactly("v1");
     }
 
     private static boolean isRunning(String pid) {

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** An agent in this process, on loopback, with all of its notices and lines. */
@@ -34,6 +35,10 @@ final class TestAgent implements AutoCloseable {
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
     final List<String> lines = new CopyOnWriteArrayList<>();
+
+    /** Runs on the thread that writes a line. */
+    volatile Consumer<String> onLine = lines::add;
+
     final Agent agent;
     private final TrackerClient tracker;
 
@@ -60,7 +65,7 @@ final class TestAgent implements AutoCloseable {
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),
                 "test");
-        this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(line -> lines.add(line.text())));
+        this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(line -> onLine.accept(line.text())));
         agent.awaitOnline(LONGEST);
     }
 

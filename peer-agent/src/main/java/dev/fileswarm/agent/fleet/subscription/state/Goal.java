@@ -26,6 +26,9 @@ public record Goal(
         Map<String, String> attributes,
         @Nullable ArtifactVersion fallback) {
 
+    /** No rollout has this attempt, so the failure of a pin never counts for a move. */
+    private static final int PINNED_ATTEMPT = -1;
+
     public static Goal of(Assignment assignment, ArtifactVersion version) {
         return new Goal(
                 version,
@@ -37,8 +40,9 @@ public record Goal(
                 null);
     }
 
-    public static Goal pinned(ArtifactVersion v) {
-        return new Goal(v, v.number(), -1, true, "released", Map.of(), null);
+    /** A version that the user has chosen. Each version is a try of its own. */
+    public static Goal pinned(ArtifactVersion version) {
+        return new Goal(version, version.number(), PINNED_ATTEMPT, /* maySwitch= */ true, "released", Map.of(), null);
     }
 
     boolean isHalted() {
@@ -59,9 +63,10 @@ public record Goal(
         return !isReleased() && !isRollback() && previous().equals(Optional.of(number));
     }
 
-    /** The last good version, if a machine may have to switch to it. In a rollback, {@code previous} is the version that it leaves. */
+    /** The last good version, if a machine may have to switch to it. A halted rollback still gives a new machine its target. */
     public Optional<Long> neededFallback(boolean lacksVersion) {
-        return previous().filter(_ -> !isRollback() && (isHeld() || (!isReleased() && lacksVersion)));
+        if (isRollback()) return Optional.of(version.number()).filter(_ -> isHalted() && lacksVersion);
+        return previous().filter(_ -> isHeld() || (!isReleased() && lacksVersion));
     }
 
     public Goal withFallback(ArtifactVersion lastGood) {
@@ -87,17 +92,16 @@ public record Goal(
         return attributes.containsKey("batch");
     }
 
-    /** Only a rollback with a strategy is marked. */
+    /** Before 0.5.0, only a rollback with a strategy is marked. */
     boolean isRollback() {
         return attributes.containsKey(SignedTag.ROLLBACK);
     }
 
-    /** Whether this is a later move than that of a switch, and goes back from its version. */
+    /** Whether this pins another version than that of a switch, or is a later move that goes back from it. */
     boolean undoes(FolderRecord.Switch change) {
-        Long target = change.to();
+        if (attempt == PINNED_ATTEMPT) return version.number() != change.version();
         return counter > Math.abs(change.counter())
-                && target != null
-                && (version.number() < target || (isRollback() && version.number() != target));
+                && (version.number() < change.version() || (isRollback() && version.number() != change.version()));
     }
 
     boolean halts(FolderRecord.Switch change) {

@@ -73,6 +73,29 @@ class SubscriberMachineTest {
     }
 
     @Test
+    void a_pin_ends_the_hook_of_another_version() {
+        start(PLAIN, goal(9, "released"));
+        hear(new Event.Examined(null), new Event.Done());
+
+        hear(new Event.Assigned(Goal.pinned(goal(7, "released").version())));
+
+        assertThat(SubscriberMachine.isObsolete(state)).isTrue();
+    }
+
+    @Test
+    void a_new_machine_takes_the_target_of_a_halted_rollback() {
+        Goal halted = new Goal(
+                goal(1, "halted").version(), 3, 0, false, "halted", Map.of("rollback", "true", "previous", "2"), null);
+        assertThat(halted.neededFallback(true)).contains(1L);
+        assertThat(halted.neededFallback(false)).isEmpty();
+
+        start(PLAIN, halted.withFallback(halted.version()));
+        hear(new Event.Examined(null), new Event.Done(), new Event.HooksEnded(null, false), new Event.Done());
+
+        assertThat(state.isLive(halted.version())).isTrue();
+    }
+
+    @Test
     void a_result_of_another_step_is_refused() {
         start(PLAIN, goal(1, "released"));
 
