@@ -34,7 +34,7 @@ function Moves({ rollout }) {
       key: 'outcome',
       label: 'Outcome',
       width: '9rem',
-      render: (move) => (move.counter === rollout.counter ? html`<${RolloutBadge} rollout=${rollout} />` : html`<${Outcome} move=${move} />`),
+      render: (move) => (move.counter === rollout.counter ? html`<${RolloutBadge} rollout=${rollout} />` : html`<${Outcome} move=${move} next=${data.items[data.items.indexOf(move) - 1]} />`),
     },
     { key: 'machines', label: 'Machines', from: 700, render: (move) => describeMachines(move.counter === rollout.counter ? { ...rollout, ...rollout.counts } : move) },
     { key: 'started', label: 'Started', width: '12rem', align: 'end', render: ({ startedAt }) => startedAt && moment(startedAt) },
@@ -53,8 +53,9 @@ function describeMachines({ subscribers, live, failed }) {
   return `${number(live)} of ${number(subscribers)} live${failed > 0 ? `, ${number(failed)} failed` : ''}`;
 }
 
-/** @param {{move: Move}} props */
-function Outcome({ move: { outcome, phase } }) {
+/** @param {{move: Move, next?: Move}} props */
+function Outcome({ move: { version, outcome, phase }, next }) {
+  if (outcome !== 'failed' && next?.attributes.rollback && next.version !== version) return html`<${Badge}>Rolled back<//>`;
   if (outcome === 'good') return html`<${Badge} tone="success" icon="check">Good<//>`;
   if (outcome === 'failed') return html`<${Badge} tone="danger" icon="close">${phase === 'halted' ? 'Halted' : 'Failed'}<//>`;
   return html`<${Badge}>Superseded<//>`;

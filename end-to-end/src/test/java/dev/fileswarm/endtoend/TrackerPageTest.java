@@ -430,6 +430,7 @@ class TrackerPageTest {
         ann.run("rollback", "api").expect(0);
         browser.click(".tabs a", "History");
         browser.await(ROW + "[aria-rowindex='2']", "Rollback to v1 by ann");
+        browser.await(ROW + "[aria-rowindex='3']", "Rolled back");
         browser.await(ROW + "[aria-rowindex='4']", "Good");
         browser.await(".command code", "--further");
         browser.assertPresentable("history");
