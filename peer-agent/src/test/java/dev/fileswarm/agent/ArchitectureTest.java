@@ -72,6 +72,7 @@ class ArchitectureTest {
             service fleet gateway                   | swarm.download.engine
             fleet app.page app.localapi             | peer swarm
             fleet.attach fleet.hook                 | tracker sharing fleet.subscription
+            fleet.subscription.state                | content sharing base.time fleet.attach fleet.hook
             gateway                                 | fleet
             app.page app.localapi                   | tracker sharing fleet gateway
             cli                                     | swarm peer.wire peer.session

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.fleet.subscription.Subscriptions;
-import dev.fileswarm.agent.fleet.subscription.TreeAccess;
+import dev.fileswarm.agent.fleet.subscription.folder.TreeAccess;
 import dev.fileswarm.agent.peer.transfer.DownLine;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transport.Traffic;

@@ -4,18 +4,16 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.TagPattern;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.fleet.subscription.archive.Archiver;
+import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
+import dev.fileswarm.agent.fleet.subscription.follow.Follower;
+import dev.fileswarm.agent.fleet.subscription.worker.FolderWorker;
 import dev.fileswarm.agent.service.Subscription;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +86,7 @@ final class Followers {
             if (now == null || !now.folder().equals(follower.subscription().folder())) follower.discardUnfinished();
         }
         for (Subscription subscription : wanted) {
-            for (ArtifactName name : knownArtifacts(subscription)) {
+            for (ArtifactName name : KnownFolders.artifactsOf(subscription)) {
                 Reference reference = subscription.pattern().of(name);
                 if (subscription.equals(subscriptionFor(Key.of(reference, subscription.archive()))))
                     start(subscription, reference, subscription.equals(retried));
@@ -130,33 +128,11 @@ final class Followers {
             log.warn("{} is not followed: this machine already follows {} artifacts", reference, MAX_FOLLOWERS);
             return;
         }
-        followers.put(key, FolderWorker.start(subscription, reference.name(), context, isRetry));
-    }
-
-    /** The artifact that a subscription names, or those that its wildcard has covered before. */
-    static List<ArtifactName> knownArtifacts(Subscription subscription) {
-        ArtifactName name = subscription.pattern().name();
-        if (name != null) return List.of(name);
-        if (subscription.bucket().isPresent()) return List.of();
-        try (Stream<Path> children = Files.list(subscription.folderPath())) {
-            return children.sorted()
-                    .flatMap(child -> artifactIn(child, subscription).stream())
-                    .toList();
-        } catch (IOException | UncheckedIOException e) {
-            return List.of(); // the tracker names them too, and their followers report what is wrong with the folder
-        }
-    }
-
-    private static Optional<ArtifactName> artifactIn(Path child, Subscription subscription) {
-        try {
-            return SubscribedFolder.read(child)
-                    .map(state -> Reference.parse(state.artifact()))
-                    .filter(held -> subscription.pattern().owner().equals(held.owner()))
-                    .map(Reference::name)
-                    .filter(name -> child.endsWith(name.value()));
-        } catch (AgentException | IOException e) {
-            return Optional.empty();
-        }
+        FolderWorker worker = subscription.archive()
+                ? Archiver.of(subscription, reference.name(), context)
+                : new Follower(subscription, reference.name(), context, isRetry);
+        worker.start();
+        followers.put(key, worker);
     }
 
     /** Stops all followers, and keeps their unfinished downloads. */

@@ -2,6 +2,10 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
+import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
+import dev.fileswarm.agent.fleet.subscription.folder.VersionMetadata;
+import dev.fileswarm.agent.fleet.subscription.follow.Follower;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.AgentException;

@@ -1,6 +1,10 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.fleet.subscription.archive.Archiver;
+import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
+import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
+import dev.fileswarm.agent.fleet.subscription.follow.Follower;
 import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;

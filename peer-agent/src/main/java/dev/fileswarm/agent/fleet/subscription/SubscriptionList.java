@@ -6,6 +6,8 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
+import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -200,7 +202,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 Advice.of("the agent is not running; start it: ").command("peer"));
         List<SubscriptionStatus> statuses = new ArrayList<>();
         for (Subscription subscription : all()) {
-            List<ArtifactName> names = Followers.knownArtifacts(subscription);
+            List<ArtifactName> names = KnownFolders.artifactsOf(subscription);
             if (names.isEmpty()) statuses.add(emptyStatus(subscription, idle));
             for (ArtifactName name : names)
                 statuses.add(status(subscription, name, null, null, null, idle, List.of(), List.of(), List.of()));

@@ -7,6 +7,14 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.fleet.subscription.archive.Archiver;
+import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
+import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
+import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
+import dev.fileswarm.agent.fleet.subscription.folder.TreeAccess;
+import dev.fileswarm.agent.fleet.subscription.folder.VersionHolds;
+import dev.fileswarm.agent.fleet.subscription.worker.FolderWorker;
+import dev.fileswarm.agent.fleet.subscription.worker.WorkerStatus;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.BucketAccess;
@@ -95,7 +103,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         this.artifacts = artifacts;
         this.list = SubscriptionList.load(home, configured);
         this.buckets = trees.buckets();
-        this.known = new KnownFolders(home, recreatesFolders);
+        this.known = new KnownFolders(home, SubscriptionList.wasSaved(home), recreatesFolders);
         Semaphore changes = new Semaphore(0);
         this.followers = new Followers(new FolderWorker.Context(
                 trees,

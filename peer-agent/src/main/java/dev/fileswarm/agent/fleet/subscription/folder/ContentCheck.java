@@ -1,0 +1,65 @@
+package dev.fileswarm.agent.fleet.subscription.folder;
+
+import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.StepProgress;
+import dev.fileswarm.agent.content.hash.ContentHasher;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.service.StepMeter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Hashes the files that no record vouches for. A large one is not read again while it stays as it is. Not thread-safe. */
+public final class ContentCheck {
+    private static final long MIN_REMEMBERED_BYTES = 1 << 20;
+
+    private record Hashed(FileIdentity identity, ContentId content) {}
+
+    private final Activity activity;
+    private final Map<Path, Hashed> hashed = new HashMap<>();
+
+    public ContentCheck(Activity activity) {
+        this.activity = activity;
+    }
+
+    /** A file that cannot be read, or that is being written, has no known content. */
+    boolean has(Path file, FileIdentity identity, ContentId expected) throws InterruptedException {
+        if (identity.sizeBytes() != expected.sizeBytes()) return false;
+        Hashed known = hashed.get(file);
+        if (known != null && known.identity().equals(identity))
+            return known.content().equals(expected);
+        try (Step step = begin()) {
+            ContentId content =
+                    ContentHasher.hash(file, ChunkLayout::standard, step).content();
+            if (identity.sizeBytes() >= MIN_REMEMBERED_BYTES) hashed.put(file, new Hashed(identity, content));
+            return content.equals(expected);
+        } catch (IOException e) {
+            activity.requireRunning();
+            return false;
+        }
+    }
+
+    Step begin() {
+        return new Step();
+    }
+
+    /** Shows the progress of hashing until it is closed, and ends the hashing when the subscription stops. */
+    final class Step implements HashProgress, AutoCloseable {
+        private final StepMeter meter = new StepMeter(System::nanoTime);
+
+        @Override
+        public void hashed(long done, long total) {
+            activity.requireRunning();
+            StepProgress step = meter.update(StepProgress.CHECKING, done, total);
+            if (step.bytesPerSecond() > 0) activity.showStep(step); // a small file is done before it has a rate
+        }
+
+        @Override
+        public void close() {
+            activity.showStep(null);
+        }
+    }
+}

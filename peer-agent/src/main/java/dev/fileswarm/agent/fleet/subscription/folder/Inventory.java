@@ -1,0 +1,229 @@
+package dev.fileswarm.agent.fleet.subscription.folder;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.artifact.VersionProof;
+import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
+import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
+import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a subscribed folder and the home in step. The folder gets the {@link VersionMetadata} of what the home serves, and the home
+ * adopts what other homes have downloaded. No update depends on either, so failures are only logged. Not thread-safe.
+ */
+public final class Inventory {
+    private static final Logger log = LoggerFactory.getLogger(Inventory.class);
+    private static final Duration LOOKUP_WAIT = Duration.ofSeconds(1);
+
+    private final Subscription subscription;
+    private final TreeAccess trees;
+    private final Artifacts artifacts;
+    private final ContentCheck contents;
+
+    /** The versions whose metadata has been checked and synced, and whether that included the record. */
+    private final Map<Version, Boolean> saved = new HashMap<>();
+
+    /** The versions that were hashed in vain, which a periodic check must not repeat. */
+    private final Set<Version> rejected = new HashSet<>();
+
+    /** The versions for which the tracker has no valid record. Written by the lookup's thread. */
+    private final Set<Reference> unknown = ConcurrentHashMap.newKeySet();
+
+    private List<Version> lastSeen = List.of();
+    private @Nullable Thread lookup;
+
+    public Inventory(Subscription subscription, TreeAccess trees, Artifacts artifacts, ContentCheck contents) {
+        this.subscription = subscription;
+        this.trees = trees;
+        this.artifacts = artifacts;
+        this.contents = contents;
+    }
+
+    /** Brings both sides up to date for all complete versions. */
+    void reconcile(SubscribedFolder folder) throws InterruptedException {
+        List<Version> complete = completeIn(folder);
+        for (Version former : lastSeen) { // another agent may have pruned it
+            if (!complete.contains(former)) trees.seeder().forgetDeleted(folder.rootOf(former));
+        }
+        lastSeen = complete;
+        saved.keySet().retainAll(complete);
+        rejected.retainAll(complete);
+        lookUp(complete.stream()
+                .filter(version -> !saved.getOrDefault(version, false)
+                        && proofOf(folder, version).isEmpty())
+                .map(version -> referenceOf(folder, version))
+                .filter(version -> !unknown.contains(version))
+                .toList());
+        for (Version version : complete) {
+            adopt(folder, version);
+            save(folder, version, /* isDurable= */ true);
+        }
+        try {
+            VersionMetadata.deleteOrphans(folder);
+        } catch (IOException e) {
+            log.info("cannot delete old metadata in {}: {}", folder.path(), e.toString());
+        }
+    }
+
+    /** Fetches the records that a folder of an earlier release lacks. A slow answer is left to the next check. */
+    private void lookUp(List<Reference> versions) throws InterruptedException {
+        if (versions.isEmpty() || (lookup != null && lookup.isAlive())) return;
+        lookup = Thread.ofVirtual().name("look up records").start(() -> versions.forEach(this::resolve));
+        var _ = lookup.join(LOOKUP_WAIT);
+    }
+
+    private void resolve(Reference version) {
+        try {
+            artifacts.resolve(version);
+        } catch (AgentException | IOException | UncheckedIOException e) {
+            log.info("cannot read the record of {}: {}", version, e.getMessage());
+            if (e instanceof AgentException refusal
+                    && (refusal.kind() == AgentException.Kind.NOT_FOUND
+                            || refusal.kind() == AgentException.Kind.INTEGRITY)) unknown.add(version);
+        }
+    }
+
+    /** Writes the metadata of a version that the home serves. Never asks the tracker. */
+    void save(SubscribedFolder folder, Version version, boolean isDurable) throws InterruptedException {
+        if (subscription.bucket().isPresent()) return; // the folder is in the home, and lasts only until the upload
+        VersionMetadata metadata = VersionMetadata.of(folder.path(), version.number());
+        Optional<VersionProof> proof = recentProof(folder, version);
+        boolean lacksRecord =
+                proof.isPresent() && !(saved.getOrDefault(version, false) && Files.exists(metadata.recordFile()));
+        if (saved.containsKey(version) && !lacksRecord && Files.exists(metadata.index())) return;
+        try (LeasedCopy copy =
+                VersionFiles.copyOf(trees.held(), folder, version).orElse(null)) {
+            if (copy == null) return;
+            metadata.write(copy, proof);
+            if (!isDurable) return;
+            metadata.sync();
+            saved.put(version, proof.isPresent());
+        } catch (IOException e) {
+            log.info("cannot write {}, which the next check tries again: {}", metadata.path(), e.toString());
+        }
+    }
+
+    /**
+     * Adopts what a download can build on. A subscriber may then wait for a source for ever, so it serves all its versions first. An
+     * archive gives up, and may have many.
+     */
+    void adoptBeforeDownload(SubscribedFolder folder) throws InterruptedException {
+        for (Version version : completeIn(folder)) {
+            adopt(folder, version);
+            if (subscription.archive()) return;
+        }
+    }
+
+    /** Serves a version that another home has downloaded, if it is signed and intact, and has not been withdrawn here. */
+    void adopt(SubscribedFolder folder, Version version) throws InterruptedException {
+        if (isServed(folder, version) || isWithdrawn(folder, version) || rejected.contains(version)) return;
+        Optional<VersionProof> proof = proofOf(folder, version);
+        if (proof.isPresent()) adopt(folder, version, proof.get().described());
+    }
+
+    /** The same for a version that is verified and wanted, even if it was withdrawn. Returns whether this call has adopted it. */
+    boolean adopt(SubscribedFolder folder, Version version, ArtifactVersion signed) throws InterruptedException {
+        if (subscription.bucket().isPresent()
+                || !VersionFiles.exist(folder, version)
+                || isServed(folder, version)
+                || !artifacts.grants().mayRead(signed.scope())) return false;
+        VersionMetadata metadata = VersionMetadata.of(folder.path(), version.number());
+        try {
+            TreeIndexes.Cached cached = trees.indexes().takeFrom(signed, metadata.index(), metadata.cutList());
+            if (rejected.contains(version) || !hash(signed, folder.rootOf(version), cached)) return false;
+            if (isServed(folder, version)) return true;
+            rejected.add(version);
+        } catch (AgentException | IOException e) {
+            log.debug("{} is not adopted: {}", folder.rootOf(version), e.getMessage());
+        }
+        return false;
+    }
+
+    /** Reads the files once, and serves them if they have the body's id. Returns false if they were not worth reading. */
+    private boolean hash(ArtifactVersion signed, Path root, TreeIndexes.Cached cached)
+            throws IOException, InterruptedException {
+        try (VersionFiles files = VersionFiles.unrecorded(cached.index(), root, contents)) {
+            if (!subscription.outsideLinks() && files.index().firstOutsideLink().isPresent()) return false;
+            if (!files.looksWhole()) return false;
+            TreeRequest request = TreeRequest.of(signed, List.of(), List.of(), subscription.outsideLinks())
+                    .withHardLinks(new TreeRequest.HardLinks(null));
+            try (ContentCheck.Step step = contents.begin()) {
+                trees.seeder()
+                        .adopt(
+                                new TreeSeeder.Arrival(
+                                        request, root, files.index(), cached.index(), cached.cutList(), PathFilter.ALL),
+                                step);
+            }
+            return true;
+        }
+    }
+
+    /** The files of a version by the folder's own index. Null without that, or if the version was withdrawn here. */
+    @Nullable
+    VersionFiles inheritedFilesOf(SubscribedFolder folder, Version version) throws IOException, InterruptedException {
+        VersionMetadata metadata = VersionMetadata.of(folder.path(), version.number());
+        if (!VersionFiles.exist(folder, version)
+                || isWithdrawn(folder, version)
+                || !metadata.hasIndexOf(version.tree())) return null;
+        return VersionFiles.unrecorded(metadata.index(), folder.rootOf(version), contents);
+    }
+
+    private boolean isServed(SubscribedFolder folder, Version version) {
+        try (LeasedCopy copy =
+                VersionFiles.copyOf(trees.held(), folder, version).orElse(null)) {
+            return copy != null;
+        } catch (IOException deletedMeanwhile) {
+            return false;
+        }
+    }
+
+    private boolean isWithdrawn(SubscribedFolder folder, Version version) {
+        return trees.seeder().isWithdrawn(version.tree(), folder.rootOf(version));
+    }
+
+    private Optional<VersionProof> proofOf(SubscribedFolder folder, Version version) {
+        return recentProof(folder, version)
+                .or(() -> VersionMetadata.of(folder.path(), version.number())
+                        .verifiedRecord(referenceOf(folder, version), artifacts.proofs()))
+                .filter(proof -> proof.version().tree().equals(version.tree()));
+    }
+
+    private Optional<VersionProof> recentProof(SubscribedFolder folder, Version version) {
+        return artifacts
+                .proofs()
+                .find(referenceOf(folder, version))
+                .filter(proof -> proof.version().tree().equals(version.tree()));
+    }
+
+    private static Reference referenceOf(SubscribedFolder folder, Version version) {
+        return Reference.parse(folder.state().artifact()).withSelector(new Reference.Version(version.number()));
+    }
+
+    private static List<Version> completeIn(SubscribedFolder folder) {
+        return folder.state().versions().stream()
+                .filter(version -> version.condition() == Condition.COMPLETE)
+                .toList();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.fileswarm.agent.fleet.subscription.folder;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.Subscription;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Puts failures into the words that a subscriber reports. */
+public final class Reasons {
+    private Reasons() {}
+
+    public static Advice of(Exception failure) {
+        return switch (failure) {
+            case AgentException known -> join(known.getMessage(), known.advice());
+            case StoreException disk -> join(disk.problem(), disk.advice());
+            case FileSystemException disk ->
+                of(StoreException.of(disk, "use", Path.of(String.valueOf(disk.getFile()))));
+            case UncheckedIOException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
+            case IOException other when other.getMessage() != null -> Advice.of(other.getMessage());
+            default -> Advice.of(failure.toString());
+        };
+    }
+
+    /** A subscriber has run no command that it could repeat. */
+    private static Advice join(@Nullable String problem, Advice advice) {
+        boolean isUseful = !advice.isEmpty() && advice.kind() != Advice.Kind.REPEAT;
+        return isUseful ? Advice.of(problem + "; ").and(advice) : Advice.of(problem);
+    }
+
+    public static String lostState(Subscription subscription) {
+        return subscription.folder() + " has lost its state, so its disk may not be mounted; mount it, or repeat the"
+                + " subscribe command with the same options to download everything again";
+    }
+
+    public static String missing(Changes changes, long version) {
+        return "v" + version + " lacks " + Changes.name(changes.missing())
+                + " on this machine; restoring it from any version that an online machine serves";
+    }
+
+    public static String edited(Changes changes, Path current) {
+        return "edited on this machine: " + Changes.name(changes.edited()) + " in " + current
+                + "; undo the edit, or move the file away to have it restored";
+    }
+
+    /** Keeps line feeds, replaces other control characters, and cuts the text to what the tracker accepts. */
+    public static String forTracker(String reason, int maxLength) {
+        String plain = reason.replace("\r\n", "\n")
+                .replaceAll("\\e\\[[0-9;?]*[A-Za-z]", "")
+                .replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n]]", " ");
+        if (plain.length() <= maxLength) return plain;
+        return plain.substring(0, Character.isLowSurrogate(plain.charAt(maxLength)) ? maxLength - 1 : maxLength);
+    }
+
+    public static String noLongerReader(Reference tag) {
+        return "this machine is no longer a reader of " + tag.withSelector(Reference.Tag.LATEST)
+                + "; it keeps its files, and follows again if " + tag.owner() + " adds it";
+    }
+}

@@ -1,0 +1,270 @@
+package dev.fileswarm.agent.fleet.subscription.folder;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.fleet.subscription.state.FolderView;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.FileLockInterruptionException;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The folder of one artifact, locked against other agents while it is open. Not thread-safe.
+ *
+ * <pre>
+ * current                  a link to versions/vN, replaced by one rename
+ * versions/vN/
+ * .fileswarm/state.json    the {@link FolderRecord}
+ * .fileswarm/metadata/vN/  the {@link VersionMetadata}
+ * .fileswarm/hook.log      the output of the last hook
+ * .fileswarm/consumers     the attached consumers with hooks
+ * .fileswarm/edited/       edited files that were in the way of a switch
+ * .fileswarm/restoring/    the download of missing files
+ * .fileswarm/spare-N       reserved blocks of the {@link StateFile}
+ * .attach/                 what consumers read
+ * </pre>
+ */
+public final class SubscribedFolder implements AutoCloseable {
+    public static final String OWN_FOLDER = ".fileswarm";
+    public static final String CURRENT = "current";
+    private static final Pattern OWN_LINK = Pattern.compile("versions/v([1-9][0-9]{0,14})");
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /** The part of a {@link FileChannel} that depends on the file system's support for locks. */
+    interface Lockable {
+        @Nullable
+        FileLock tryLock() throws IOException;
+    }
+
+    private final Path path;
+    private final FileChannel lock;
+    private final StateFile stateFile;
+    private FolderRecord state;
+
+    private SubscribedFolder(Path path, FileChannel lock, FolderRecord state) {
+        this.path = path;
+        this.lock = lock;
+        this.stateFile = new StateFile(path.resolve(OWN_FOLDER), stateFile(path));
+        this.state = state;
+    }
+
+    /** Opens the folder, and creates it if it is missing. Fails if it is in use, or holds another artifact. */
+    public static SubscribedFolder open(Path path, String artifact) throws AgentException, IOException {
+        requireUsable(path, artifact);
+        FileChannel lock = null;
+        try {
+            Files.createDirectories(path.resolve("versions"));
+            PrivateFiles.createFolder(path.resolve(OWN_FOLDER));
+            lock = FileChannel.open(
+                    path.resolve(OWN_FOLDER).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (!tryLock(lock::tryLock)) {
+                throw new AgentException(
+                        ErrorCode.FILE_IN_USE, "another subscription is updating " + path, "choose another folder");
+            }
+            SubscribedFolder folder =
+                    new SubscribedFolder(path, lock, read(path).orElseGet(() -> FolderRecord.empty(artifact)));
+            folder.stateFile.reserve();
+            lock = null;
+            return folder;
+        } catch (FileSystemException e) {
+            throw StoreException.of(e, "write", path);
+        } finally {
+            if (lock != null) lock.close();
+        }
+    }
+
+    /** Returns false if the lock is taken. NFS without a lock manager has no locks, so the folder is used without one. */
+    static boolean tryLock(Lockable file) throws IOException {
+        try {
+            return file.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        } catch (ClosedChannelException | FileLockInterruptionException e) {
+            throw e;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /** Fails if the folder belongs to another artifact, or has a {@code current} that Fileswarm did not make. */
+    public static void requireUsable(Path path, String artifact) throws AgentException, IOException {
+        Optional<FolderRecord> state = read(path);
+        if (state.isPresent() && !Reference.parse(state.get().artifact()).equals(Reference.parse(artifact))) {
+            throw new AgentException(
+                    ErrorCode.FILE_EXISTS,
+                    path + " holds versions of " + state.get().artifact(),
+                    "choose another folder, or delete this one");
+        }
+        boolean isOwnLink = state.isPresent() && linkedVersion(path).isPresent();
+        if (!isOwnLink && Files.exists(path.resolve(CURRENT), LinkOption.NOFOLLOW_LINKS)) {
+            throw new AgentException(
+                    ErrorCode.FILE_EXISTS,
+                    path.resolve(CURRENT) + " exists, and Fileswarm did not create it",
+                    "move it away, or choose another folder");
+        }
+    }
+
+    /** Fails unless a folder that a publisher's name has chosen is missing or was made for a subscription. */
+    public static void requireOwnOrAbsent(Path path) throws AgentException {
+        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS) || (!Files.isSymbolicLink(path) && isSubscribed(path)))
+            return;
+        throw new AgentException(
+                ErrorCode.FILE_EXISTS, path + " exists, and Fileswarm did not create it", "move it away");
+    }
+
+    public static boolean isSubscribed(Path path) {
+        return Files.isDirectory(path.resolve(OWN_FOLDER), LinkOption.NOFOLLOW_LINKS)
+                && Files.isDirectory(path.resolve("versions"));
+    }
+
+    /** The version that {@code current} points to. */
+    public static Optional<Long> linkedVersion(Path path) {
+        try {
+            Matcher link = OWN_LINK.matcher(
+                    Files.readSymbolicLink(path.resolve(CURRENT)).toString());
+            return link.matches() ? Optional.of(Long.valueOf(link.group(1))) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether {@code current} points to the version, and that exists. */
+    public static boolean linksTo(Path path, long number) {
+        return linkedVersion(path).equals(Optional.of(number)) && Files.exists(path.resolve(CURRENT));
+    }
+
+    /** Returns the recorded state; empty if nothing has been recorded. */
+    public static Optional<FolderRecord> read(Path path) throws AgentException, IOException {
+        Path file = stateFile(path);
+        if (!Files.exists(file)) return Optional.empty();
+        String problem;
+        try {
+            FolderRecord state = JSON.readValue(Files.readAllBytes(file), FolderRecord.class);
+            if (state != null && state.format() == FolderRecord.FORMAT) return Optional.of(state);
+            problem = " is of another release";
+        } catch (JacksonException e) {
+            problem = " is damaged";
+        }
+        throw new AgentException(
+                ErrorCode.FILE_UNREADABLE, file + problem, "move " + path + " away, and subscribe again");
+    }
+
+    private static Path stateFile(Path path) {
+        return path.resolve(OWN_FOLDER).resolve("state.json");
+    }
+
+    public FolderRecord state() {
+        return state;
+    }
+
+    /** Makes a new state durable. */
+    public void save(FolderRecord next) throws IOException {
+        if (next.equals(state)) return;
+        stateFile.write(JSON.writeValueAsString(next));
+        state = next;
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    public Path current() {
+        return path.resolve(CURRENT);
+    }
+
+    public Path hookLog() {
+        return path.resolve(OWN_FOLDER).resolve("hook.log");
+    }
+
+    public Path edited() {
+        return path.resolve(OWN_FOLDER).resolve("edited");
+    }
+
+    Path restoring() {
+        return path.resolve(OWN_FOLDER).resolve("restoring");
+    }
+
+    /** Where a file or a link is prepared before it is renamed. */
+    Path scratch() {
+        return path.resolve(OWN_FOLDER).resolve("next");
+    }
+
+    public Path folderOf(long number) {
+        return path.resolve(linkTo(number));
+    }
+
+    /** Where the tree of a version is: its folder, or the single file in it. */
+    Path rootOf(FolderRecord.Version version) {
+        Path folder = folderOf(version.number());
+        return version.file() == null ? folder : folder.resolve(version.file());
+    }
+
+    public FolderView view() {
+        Set<Long> kept = state.versions().stream()
+                .filter(version ->
+                        version.condition() == FolderRecord.Condition.COMPLETE && Files.exists(rootOf(version)))
+                .map(FolderRecord.Version::number)
+                .collect(Collectors.toSet());
+        return new FolderView(
+                state, linkedVersion(path).filter(_ -> Files.exists(current())).orElse(null), kept);
+    }
+
+    /** Points {@code current} at a version in one durable step, or removes it. Idempotent. */
+    public void link(@Nullable Long number) throws IOException {
+        if (linkedVersion(path).equals(Optional.ofNullable(number))) return;
+        try {
+            if (number == null) {
+                Files.delete(current());
+            } else {
+                Path next = scratch();
+                Files.deleteIfExists(next);
+                createLink(next, linkTo(number));
+                Files.move(next, current(), StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (FileSystemException e) {
+            throw StoreException.of(e, "switch", current());
+        }
+        PlainFiles.forceFolder(path);
+    }
+
+    /** A short link takes no block, but the disk may have run out of inodes. */
+    private void createLink(Path link, Path target) throws IOException {
+        try {
+            Files.createSymbolicLink(link, target);
+        } catch (FileSystemException e) {
+            if (StoreException.of(e, "write", link).kind() != StoreException.Kind.DISK_FULL
+                    || !stateFile.releaseSpare()) throw e;
+            createLink(link, target);
+        }
+    }
+
+    private static Path linkTo(long number) {
+        return Path.of("versions", "v" + number);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,17 @@
+package dev.fileswarm.agent.fleet.subscription.folder;
+
+import dev.fileswarm.agent.sharing.bucket.Buckets;
+import dev.fileswarm.agent.sharing.download.job.JobManager;
+import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
+import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
+import dev.fileswarm.agent.tracker.Announcer;
+
+/** The parts of the agent through which subscriptions download, find and stop serving trees. */
+public record TreeAccess(
+        JobManager jobs,
+        TreeIndexes indexes,
+        HeldTrees held,
+        TreeSeeder seeder,
+        Announcer announcer,
+        Buckets buckets) {}

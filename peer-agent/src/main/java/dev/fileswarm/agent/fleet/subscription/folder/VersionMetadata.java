@@ -1,0 +1,112 @@
+package dev.fileswarm.agent.fleet.subscription.folder;
+
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.sharing.artifact.Proofs;
+import dev.fileswarm.agent.sharing.artifact.VersionProof;
+import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
+import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
+import dev.fileswarm.agent.tracker.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The index, cut list and signed record of one version in a subscribed folder. Every reader verifies them, so a switch does not wait
+ * until they are durable.
+ */
+public record VersionMetadata(Path path) {
+    private static final Logger log = LoggerFactory.getLogger(VersionMetadata.class);
+    private static final int MAX_RECORD_BYTES = 1 << 20;
+
+    public static VersionMetadata of(Path folder, long number) {
+        return new VersionMetadata(parentIn(folder).resolve("v" + number));
+    }
+
+    private static Path parentIn(Path folder) {
+        return folder.resolve(SubscribedFolder.OWN_FOLDER, "metadata");
+    }
+
+    /** Deletes the metadata of versions that are gone, as after an earlier release has pruned them. */
+    static void deleteOrphans(SubscribedFolder folder) throws IOException {
+        if (!Files.isDirectory(parentIn(folder.path()), LinkOption.NOFOLLOW_LINKS)) return;
+        Set<Path> needed = folder.state().versions().stream()
+                .map(version -> of(folder.path(), version.number()).path())
+                .collect(Collectors.toSet());
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(parentIn(folder.path()))) {
+            for (Path child : children) {
+                if (!needed.contains(child)) Folders.deleteRecursively(child);
+            }
+        }
+    }
+
+    Path index() {
+        return path.resolve("index");
+    }
+
+    Path cutList() {
+        return path.resolve("cuts");
+    }
+
+    Path recordFile() {
+        return path.resolve("record.json");
+    }
+
+    boolean hasIndexOf(String tree) throws IOException, InterruptedException {
+        return new MetadataSource(TreeId.parse(tree).index(), index()).isIntact();
+    }
+
+    /** Empty if the record is missing, damaged or forged. */
+    public Optional<VersionProof> verifiedRecord(Reference version, Proofs proofs) {
+        try {
+            Optional<VersionProof> stored = readRecord();
+            if (stored.isPresent()) proofs.verify(version, stored.get());
+            return stored;
+        } catch (AgentException | IOException e) {
+            log.info("{} is not used: {}", recordFile(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private Optional<VersionProof> readRecord() throws IOException {
+        if (!Files.isRegularFile(recordFile()) || Files.size(recordFile()) > MAX_RECORD_BYTES) return Optional.empty();
+        return Json.parse(new String(Files.readAllBytes(recordFile()), StandardCharsets.UTF_8), VersionProof.class);
+    }
+
+    /** Writes the files that are missing or differ. */
+    void write(LeasedCopy copy, Optional<VersionProof> proof) throws IOException, InterruptedException {
+        List<MetadataSource> sources = copy.metadata();
+        sources.getFirst().copyTo(index());
+        if (proof.isPresent() && !proof.equals(readRecord())) {
+            Path next = path.resolve("next");
+            Files.deleteIfExists(next);
+            Files.move(Files.writeString(next, Json.text(proof.get())), recordFile(), StandardCopyOption.ATOMIC_MOVE);
+        }
+        if (sources.size() > 1) sources.getLast().copyTo(cutList());
+    }
+
+    void sync() throws IOException {
+        for (Path file : List.of(index(), cutList(), recordFile())) {
+            if (Files.exists(file)) SteadyFile.sync(file);
+        }
+        PlainFiles.forceFolder(path);
+    }
+
+    void delete() throws IOException {
+        if (Files.exists(path)) Folders.deleteRecursively(path);
+    }
+}

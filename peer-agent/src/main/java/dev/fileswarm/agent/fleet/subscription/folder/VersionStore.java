@@ -1,0 +1,215 @@
+package dev.fileswarm.agent.fleet.subscription.folder;
+
+import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.LeftFile;
+import dev.fileswarm.agent.fleet.subscription.folder.KeptVersions.Downloader;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.KeptFileDamagedException;
+import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.tracker.Announcer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects the versions of a subscribed folder with the agent's downloads and with what it serves. Not thread-safe. */
+public final class VersionStore {
+    private static final Logger log = LoggerFactory.getLogger(VersionStore.class);
+
+    /** A restoration waits only briefly for a source of one version, and then tries the next. */
+    static final FetchOptions IMPATIENT = FetchOptions.givingUpAfter(3);
+
+    private static final int MAX_LISTED_VERSIONS = 100;
+    private static final int MAX_SOURCES = 6;
+
+    /** Each pattern is matched against each path. For more files than this, the whole version is fetched. */
+    private static final int MAX_PATTERNS = 500;
+
+    private final SubscribedFolder folder;
+    private final Subscription subscription;
+    private final TreeAccess trees;
+    private final Artifacts artifacts;
+    private final ContentCheck contents;
+    private final Inventory inventory;
+
+    public VersionStore(
+            SubscribedFolder folder,
+            Subscription subscription,
+            TreeAccess trees,
+            Artifacts artifacts,
+            ContentCheck contents,
+            Inventory inventory) {
+        this.folder = folder;
+        this.subscription = subscription;
+        this.trees = trees;
+        this.artifacts = artifacts;
+        this.contents = contents;
+        this.inventory = inventory;
+    }
+
+    public Inventory inventory() {
+        return inventory;
+    }
+
+    /** Deletes the unchanged files of a version and then its metadata, whichever home has downloaded it. */
+    void deleteFiles(Version version) throws IOException, InterruptedException {
+        VersionFiles recorded = filesOf(version);
+        try (VersionFiles files = recorded != null ? recorded : inventory.inheritedFilesOf(folder, version)) {
+            if (files == null) return;
+            files.delete();
+        }
+        VersionMetadata.of(folder.path(), version.number()).delete();
+    }
+
+    /** Returns null if the version is missing, or the agent has no record of it. */
+    @Nullable
+    VersionFiles filesOf(Version version) throws IOException {
+        return VersionFiles.recorded(trees.held(), folder, version, contents);
+    }
+
+    /** For a version that is on disk without a record. */
+    VersionFiles unrecordedFilesOf(ArtifactVersion wanted, Version version, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        return VersionFiles.unrecorded(
+                indexOf(wanted, downloader.options(), downloader), folder.rootOf(version), contents);
+    }
+
+    /** Fetches the index of a version, and returns its file. */
+    Path indexOf(ArtifactVersion version, FetchOptions options, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        return downloader.run(listener -> trees.indexes().fetch(version, options, listener));
+    }
+
+    /** Unchanged files are linked to those of the most recent version. What differs in an existing folder is replaced. */
+    FetchReport download(ArtifactVersion wanted, Version version, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        inventory.adoptBeforeDownload(folder);
+        Optional<Version> base = folder.state().versions().stream()
+                .filter(other -> other.condition() == Condition.COMPLETE && other.number() != version.number())
+                .filter(other -> Files.exists(folder.rootOf(other)))
+                .findFirst();
+        if (base.isEmpty()) return download(wanted, version, base, downloader);
+        try (Announcer.Deferral _ = trees.announcer().defer(System.nanoTime())) {
+            return download(wanted, version, base, downloader);
+        } catch (KeptFileDamagedException e) {
+
+            // A linked file may be damaged under its recorded size and mtime. Copies are verified, and fetched if they
+            // are wrong.
+            log.warn("{} is staged without hard links: {}", wanted.reference(), e.getMessage());
+            return download(wanted, version, Optional.empty(), downloader);
+        }
+    }
+
+    private FetchReport download(ArtifactVersion wanted, Version version, Optional<Version> base, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        String basePath = base.map(other -> folder.rootOf(other).toString()).orElse(null);
+        TreeRequest tree = tree(wanted, List.of()).withHardLinks(new TreeRequest.HardLinks(basePath));
+        FetchRequest request = request(wanted, tree, folder.rootOf(version), downloader.options());
+        try (VersionFiles recorded = base.isEmpty() ? null : filesOf(base.get())) {
+            if (basePath != null && recorded == null) request = request.withReuse(List.of(basePath));
+        }
+        try {
+            return fetch(request, downloader);
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.DISK_FULL)) discardPartialData(version); // the machine's own programs need the room
+            throw e;
+        }
+    }
+
+    /** The versions that may have files of this one: itself, then the nearest of which a whole copy is online. */
+    List<ArtifactVersion> sourcesFor(Version version) throws IOException {
+        try {
+            return artifacts.versions(Reference.parse(folder.state().artifact()), MAX_LISTED_VERSIONS).stream()
+                    .filter(other -> other.number() == version.number() || !Objects.equals(other.completeCopies(), 0))
+                    .filter(other -> subscription.maxBytes() == null || other.size() <= subscription.maxBytes())
+                    .sorted(Comparator.comparingLong(other -> Math.abs(other.number() - version.number())))
+                    .limit(MAX_SOURCES)
+                    .toList();
+        } catch (AgentException e) {
+            log.info("cannot list the versions of {}: {}", folder.state().artifact(), e.getMessage());
+            return List.of();
+        }
+    }
+
+    /** Downloads some files of a version to a private folder, where they stay until {@link #discardPart}. */
+    VersionFiles downloadPart(ArtifactVersion source, List<String> paths, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        List<String> patterns = paths.size() > MAX_PATTERNS || source.files() == 1
+                ? List.of()
+                : paths.stream()
+                        .map(path -> "/" + path.replaceAll("[\\\\*?\\[]", "\\\\$0"))
+                        .toList();
+        fetch(request(source, tree(source, patterns), part(), IMPATIENT), downloader);
+        return VersionFiles.unrecorded(indexOf(source, IMPATIENT, downloader), part(), contents);
+    }
+
+    void discardPart() throws IOException {
+        if (!Files.exists(folder.restoring())) return;
+        cancel(part());
+        trees.seeder().forget(part());
+        Folders.deleteRecursively(folder.restoring());
+    }
+
+    private Path part() {
+        return folder.restoring().resolve("files");
+    }
+
+    private TreeRequest tree(ArtifactVersion version, List<String> include) {
+        return TreeRequest.of(version, include, List.of(), subscription.outsideLinks());
+    }
+
+    private static FetchRequest request(ArtifactVersion version, TreeRequest tree, Path root, FetchOptions options) {
+        FetchTarget target = new FetchTarget(
+                Objects.requireNonNull(root.getParent()), root.getFileName().toString(), /* force= */ true);
+        return new FetchRequest.Tree(version.body(), tree, target, options);
+    }
+
+    private FetchReport fetch(FetchRequest request, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        Files.createDirectories(request.folderPath());
+        return downloader.run(listener -> trees.jobs().start(request, listener).await());
+    }
+
+    void discardPartialData(Version version) throws IOException {
+        Path root = folder.rootOf(version);
+        cancel(root);
+        LeftFile.ofTree(
+                        Objects.requireNonNull(root.getParent()),
+                        root.getFileName().toString(),
+                        new ScopedContent(ContentId.parse(version.body()), Scope.ofStored(version.scopeId())))
+                .delete();
+    }
+
+    private void cancel(Path root) throws IOException {
+        try {
+            trees.jobs().cancel(List.of(root.toString()), /* delete= */ true);
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.DOWNLOAD_NOT_FOUND)) throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    void stopServing(Version version) {
+        if (!Files.isSymbolicLink(folder.folderOf(version.number())))
+            trees.seeder().forget(folder.rootOf(version));
+    }
+}

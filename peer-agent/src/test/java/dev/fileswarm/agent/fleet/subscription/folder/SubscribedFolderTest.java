@@ -1,0 +1,50 @@
+package dev.fileswarm.agent.fleet.subscription.folder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SubscribedFolderTest {
+    @TempDir
+    Path path;
+
+    @Test
+    void a_file_system_without_locks_is_used_without_one() throws IOException {
+        assertThat(SubscribedFolder.tryLock(() -> {
+                    throw new IOException("No locks available");
+                }))
+                .isTrue();
+        assertThat(SubscribedFolder.tryLock(() -> null)).isFalse();
+    }
+
+    @Test
+    void saving_does_not_recreate_a_folder_that_has_gone_with_its_disk() throws Exception {
+        try (SubscribedFolder folder = SubscribedFolder.open(path.resolve("srv"), "anna/app")) {
+            Folders.deleteRecursively(folder.path());
+
+            assertThatThrownBy(() -> folder.save(folder.state()
+                            .with(new FolderRecord.Version(1, "t", "b", null, FolderRecord.Condition.COMPLETE, null))))
+                    .hasMessageContaining("no such file");
+            assertThat(path).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void the_state_of_an_earlier_release_opens() throws Exception {
+        Files.writeString(Files.createDirectory(path.resolve(".fileswarm")).resolve("state.json"), """
+                {"format":1,"artifact":"anna/app","versions":[{"number":3,"tree":"t","body":"b","file":null,\
+                "condition":"COMPLETE"}],"live":3,"pending":null,"failure":null}""");
+
+        try (SubscribedFolder folder = SubscribedFolder.open(path, "anna/app")) {
+            assertThat(folder.state().live()).isEqualTo(3);
+            assertThat(folder.state().find(3).orElseThrow().condition()).isEqualTo(FolderRecord.Condition.COMPLETE);
+        }
+    }
+}
