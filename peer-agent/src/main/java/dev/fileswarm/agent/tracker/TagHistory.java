@@ -92,15 +92,6 @@ public record TagHistory(List<Move> moves) {
                 .toList();
     }
 
-    /** The attributes of the tag's next move, if every move in this history is valid. */
-    public Map<String, String> attributesOfNextMove(long version, Strategy strategy, boolean isRollback) {
-        if (isRollback) return attributesOfRollback(strategy);
-        return attributesOfMove(
-                version,
-                strategy,
-                goodVersions().stream().map(GoodVersion::number).findFirst());
-    }
-
     /** The attributes of a move that is not a rollback. */
     public static Map<String, String> attributesOfMove(long version, Strategy strategy, Optional<Long> lastGood) {
         Map<String, String> attributes = new HashMap<>(strategy.attributes());

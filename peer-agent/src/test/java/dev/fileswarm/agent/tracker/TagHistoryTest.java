@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.base.model.Strategy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,8 +34,12 @@ class TagHistoryTest {
     void the_next_move_falls_back_to_the_target_unless_it_is_a_rollback_too() {
         TagHistory history = afterRollback(Map.of(), "failed");
 
-        assertThat(history.attributesOfNextMove(3, Strategy.NONE, false)).isEqualTo(Map.of("previous", "1"));
-        assertThat(history.attributesOfNextMove(1, Strategy.NONE, true)).isEqualTo(Map.of("rollback", "true"));
+        assertThat(TagHistory.attributesOfMove(
+                        3,
+                        Strategy.NONE,
+                        Optional.of(history.goodVersions().getFirst().number())))
+                .isEqualTo(Map.of("previous", "1"));
+        assertThat(TagHistory.attributesOfRollback(Strategy.NONE)).isEqualTo(Map.of("rollback", "true"));
     }
 
     private static TagHistory afterRollback(Map<String, String> attributes, String outcome) {

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
 import dev.fileswarm.agent.fleet.subscription.folder.VersionDownloader;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
@@ -98,6 +99,7 @@ public abstract sealed class Archiver extends FolderWorker permits FolderArchive
         } catch (CancellationException e) {
             log.debug("{} is not archived: {}", artifact, e.getMessage());
         } catch (AgentException | IOException | RuntimeException e) {
+            FatalErrors.exitIfFatal(e);
             if (e instanceof RuntimeException) log.error("cannot update {}", path, e);
             archive.showUnfinished(problemOf(e));
         }

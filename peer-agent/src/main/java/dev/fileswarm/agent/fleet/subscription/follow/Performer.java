@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.follow;
 
 import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.subscription.folder.Activity;
@@ -111,6 +112,7 @@ final class Performer implements AutoCloseable {
 
     private Status problemOf(Exception e) {
         if (!(e instanceof RuntimeException)) return new Status(Cause.IO_ERROR, Reasons.of(e));
+        FatalErrors.exitIfFatal(e);
         log.error("cannot update {}", worker.path(), e);
         return new Status(Cause.INTERNAL_ERROR, Reasons.of(e));
     }
