@@ -74,7 +74,8 @@ class SubscriberRepairsTest extends SubscriberFixture {
         String staging = ".v2." + push("two").body().substring(0, 8) + ".tree.part";
         Files.createDirectories(version(2).resolveSibling(staging).resolve("selection")); // must be a file
 
-        try (var warnings = new LoggedWarnings(Class.forName("dev.fileswarm.agent.fleet.subscription.VersionStore"))) {
+        try (var warnings =
+                new LoggedWarnings(Class.forName("dev.fileswarm.agent.fleet.subscription.folder.VersionStore"))) {
             tracker.release(APP);
             await(status -> status.toString().contains("check the disk"));
 
