@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.base.libc.FolderLock;
+import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import java.nio.file.Files;
@@ -83,6 +85,23 @@ class AttachedConsumersTest extends SubscriberFixture {
         awaitLeftover(1, "retention-grace");
         assertThat(withoutHook("job").current()).isEqualTo("one");
         assertThat(isLocked(1)).isTrue();
+    }
+
+    @Test
+    void a_failure_in_a_rollback_sends_no_consumer_back_to_the_bad_version() throws Exception {
+        goLive();
+        TestConsumer survivor = withHook("survivor");
+        TestConsumer dead = withHook("dead");
+        rollOut("two");
+        dead.create("fail-v1");
+        dead.create("fail-v2");
+
+        agents.agent("anna").trees().rollBack(new RolloutRequest(APP, "latest", Strategy.NONE), false);
+        tracker.release(APP);
+
+        await(State.FAILED, 1);
+        assertThat(List.of(current(), survivor.current(), dead.current())).containsOnly("one");
+        assertThat(survivor.runs()).containsExactly("v2 v1", "v1 v2");
     }
 
     @Test

@@ -200,6 +200,7 @@ final class Performer implements AutoCloseable {
         String command = worker.subscription().onUpdate();
         Optional<String> own = command == null ? Optional.empty() : runOwnHook(command, change);
         Optional<String> attached = own.isEmpty() || change.isRevert() ? consumers.runHooks(change) : Optional.empty();
+        consumers.publish();
         return new Event.HooksEnded(own.or(() -> attached).orElse(null), command != null || consumers.haveAccepted());
     }
 

@@ -90,6 +90,10 @@ public record FolderRecord(
             return new Switch(to, version, counter, attempt, /* isRevert= */ true, null, lastGood);
         }
 
+        boolean returnsToLastGood() {
+            return from != null && to != null && to.equals(lastGood);
+        }
+
         Switch resumed() {
             return new Switch(from, to, counter, attempt, isRevert, /* wasResumed= */ true, lastGood);
         }
@@ -135,14 +139,11 @@ public record FolderRecord(
         }
 
         Failure withFailedRevert(String problem) {
-            return new Failure(
-                    counter,
-                    attempt,
-                    settings,
-                    reason + ";\n" + SubscriberReport.REVERT_MARKER + ", " + problem,
-                    commands,
-                    fatal,
-                    agent);
+            return withReason(reason + ";\n" + SubscriberReport.REVERT_MARKER + ", " + problem);
+        }
+
+        Failure withReason(String text) {
+            return new Failure(counter, attempt, settings, text, commands, fatal, agent);
         }
 
         Failure asFatal() {

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * step        does                                             then
  * Idle        waits for a change, or for the periodic check    Opening
  * Opening     locks and reads the folder                       a step of an interrupted switch; otherwise the plan
- * Recovering  waits briefly for the goal                       Switching; Reverting if the hook must not run again
+ * Recovering  waits briefly for the goal                       Switching, unless the hook must not run again
  * Staging     downloads or verifies a version                  Preparing in the machine's turn; otherwise Tidying
  * Preparing   waits for consumers, and for a canary's report   Switching; Confirming for a superseded version
  * Confirming  asks the tracker whether that was released       Switching if so; otherwise Tidying
- * Switching   records the switch, moves the link, runs hooks   Settling; Reverting if a hook fails
+ * Switching   records the switch, moves the link, runs hooks   Settling; Reverting or Parking if a hook fails
  * Reverting   does the same for the former version             Settling; Parking if a hook fails again
  * Parking     moves the link to the last good version          Settling
  * Settling    records the outcome, and tells the consumers     the plan
@@ -364,7 +364,11 @@ public final class SubscriberMachine {
         boolean hasMovedLink =
                 !change.keepsLink() && !Objects.equals(state.record().live(), change.to());
         Optional<Long> lastGood = state.lastGoodBesides(change).filter(_ -> !change.keepsLink());
-        if (hasMovedLink) revert(change.revertedTo(change.from()), failure);
+        // The version that a rollback leaves may be what has ended the agent, and would harm the servers that have left
+        // it.
+        boolean staysAtTarget = change.returnsToLastGood() && (failure.fatal() != null || state.hasSeveralHooks());
+        if (hasMovedLink && staysAtTarget) park(change.revertedTo(change.to()), failure);
+        else if (hasMovedLink) revert(change.revertedTo(change.from()), failure);
         else if (lastGood.isPresent()) revert(change.revertedTo(lastGood.get()), failure);
         else if (state.lacksVersion()) settleFailure(state.record().withoutSwitch(), failure);
         else settleFailure(state.record().settledAt(change.to(), setup, /* isConfirmed= */ false), failure);
@@ -398,7 +402,9 @@ public final class SubscriberMachine {
     }
 
     private void afterParking(Switch change, Failure failure) {
-        settleFailure(state.record().settledAt(change.to(), setup, /* isConfirmed= */ false), failure);
+        settleFailure(
+                state.record().settledAt(change.to(), setup, /* isConfirmed= */ false),
+                failure.withReason(Wording.leftAt(change.version(), failure.reason())));
         tell(wording.parked(change.version()));
     }
 

@@ -97,6 +97,15 @@ public record SubscriberState(
         return folder.record();
     }
 
+    /** A consumer that has failed and left still counts. */
+    boolean hasSeveralHooks() {
+        return consumers.attachments().stream()
+                                .filter(one -> one.hasHook() || one.hasFailed())
+                                .count()
+                        + (setup.hasOwnHook() ? 1 : 0)
+                > 1;
+    }
+
     boolean lacksVersion() {
         return record().versionOf(setup).isEmpty();
     }

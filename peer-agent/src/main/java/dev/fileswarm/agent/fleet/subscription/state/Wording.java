@@ -10,10 +10,14 @@ import org.jspecify.annotations.Nullable;
 record Wording(Setup setup) {
 
     static final String INTERRUPTED_TWICE =
-            "the hook was interrupted twice, so the version may have ended the agent or its machine; only rollout retry or other options try it again";
+            "the hook was interrupted twice, so the version may have ended the agent or its machine; to try again, use rollout retry or subscribe with other options";
 
     static String notRepeatedAfter(Goal goal) {
         return "the hook was interrupted, and is not repeated after a " + (goal.isHalted() ? "halt" : "rollback");
+    }
+
+    static String leftAt(long version, String reason) {
+        return "current is left at v" + version + ", so restart the server and retry; " + reason;
     }
 
     static String cannotStartWith(ArtifactVersion lastGood, String reason) {

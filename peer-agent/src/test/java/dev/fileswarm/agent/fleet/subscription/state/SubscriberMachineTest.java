@@ -96,10 +96,52 @@ class SubscriberMachineTest {
     }
 
     @Test
+    void one_failed_hook_in_a_rollback_sends_no_other_consumer_back() {
+        beginRollback(PLAIN.asAttachable());
+        hear(new Event.ConsumersChanged(new ConsumerView(
+                List.of(new Attachment("survivor", 1L, true, false), new Attachment("dead", 2L, true, true)), null)));
+
+        hear(new Event.HooksEnded("the hook of dead exited with status 7", true));
+
+        assertFailsAtTarget();
+    }
+
+    @Test
+    void a_rollback_that_is_interrupted_twice_stays_at_its_target() {
+        beginRollback(new Subscription("anna/app", "/srv/app", 2, null, "reload", 60, false));
+
+        hear(new Event.Cancelled());
+        open();
+        hear(new Event.Done(), new Event.Cancelled());
+        open();
+
+        assertFailsAtTarget();
+    }
+
+    @Test
     void a_result_of_another_step_is_refused() {
         start(PLAIN, goal(1, "released"));
 
         assertThatIllegalStateException().isThrownBy(() -> hear(new Event.HooksEnded(null, true)));
+    }
+
+    /** Goes live with v2, and stops in the hook of a rollback to v1. */
+    private void beginRollback(Subscription subscription) {
+        start(subscription, goal(2, "released"));
+        hear(new Event.Examined(null), new Event.Done(), new Event.HooksEnded(null, true), new Event.Done());
+        hear(
+                new Event.Assigned(new Goal(
+                        goal(1, "released").version(), 3, 0, true, "released", Map.of("rollback", "true"), null)),
+                new Event.Cancelled());
+        open();
+        hear(new Event.Examined(null), new Event.Done());
+    }
+
+    private void assertFailsAtTarget() {
+        assertThat(((Step.InHook) state.step()).change().to()).isOne();
+        hear(new Event.Done(), new Event.Done());
+        assertThat(state.status().cause()).isEqualTo(Cause.UPDATE_FAILED);
+        assertThat(state.status().reason().text()).startsWith("current is left at v1");
     }
 
     private void start(Subscription subscription, Goal goal) {
