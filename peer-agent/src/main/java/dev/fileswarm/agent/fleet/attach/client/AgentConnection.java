@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +61,10 @@ final class AgentConnection implements AutoCloseable {
     /** Serves one connection. */
     private void converse() {
         try (MessageChannel opened = point.connect()) {
-            opened.send(hello.get());
-            set(opened, null);
+            synchronized (this) {
+                opened.send(hello.get());
+                set(opened, null);
+            }
             if (announcesReconnection) listener.reconnected(point.folder());
             announcesReconnection = false;
             while (true) {
@@ -108,15 +111,21 @@ final class AgentConnection implements AutoCloseable {
     /** Answers the newest request if it is for this version. It may come from a later agent than the one that started the hook. */
     synchronized void answer(long version, Optional<String> problem) {
         if (channel == null || request == null || request.version() != version) return;
-        channel.send(new Message.Result(request.id(), problem.orElse(null)));
+        sendUninterruptibly(channel, new Message.Result(request.id(), problem.orElse(null)));
         request = null;
+    }
+
+    /** A consumer is stopped by an interrupt. During a write, that would close the socket before the {@code bye}. */
+    private static void sendUninterruptibly(MessageChannel channel, Message message) {
+        CompletableFuture.runAsync(() -> channel.send(message), Thread::startVirtualThread)
+                .join();
     }
 
     @Override
     public void close() {
         isClosed = true;
         synchronized (this) {
-            if (channel != null) channel.send(new Message.Bye());
+            if (channel != null) sendUninterruptibly(channel, new Message.Bye());
         }
         thread.interrupt();
         Threads.awaitEnd(thread);
