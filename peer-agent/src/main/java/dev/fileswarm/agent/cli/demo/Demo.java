@@ -68,7 +68,7 @@ public final class Demo implements AutoCloseable {
 
     /** Runs the demo, and returns whether every subscriber's copy was identical to the source after each rollout. */
     public boolean run() throws IOException, InterruptedException, AgentException, DemoFailure {
-        say("", "Anna pushes a folder to three machines, and then a small change.");
+        say("", "Anna pushes a folder to three machines, then a small change, and then a bad version.");
         DemoProcess trackerProcess = start("tracker", "tracker", "--port", "0", "--management-port", "0");
         DemoModel model = DemoModel.create(folder.resolve(ARTIFACT));
         String tracker = trackerProcess.await(TRACKER_READY).group(1);
