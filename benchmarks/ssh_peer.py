@@ -16,7 +16,7 @@ START_SERVER = 'mount -t tmpfs tmpfs /run && mkdir -m 755 /run/sshd && exec "$(c
 
 
 def configure(folder: Path, address: str) -> None:
-    """Writes new keys, and the settings of both ends. The ciphers are OpenSSH's defaults."""
+    """Writes new keys, and the settings of both ends."""
     for key in ("host", "client"):
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder / key], check=True)
     (folder / "known_hosts").write_text(f"{address} {(folder / 'host.pub').read_text()}")
@@ -41,12 +41,12 @@ def configure(folder: Path, address: str) -> None:
 
 
 @contextlib.contextmanager
-def sshd(hosts: Cluster, tree: Path) -> Iterator[Callable[[], float]]:
+def sshd(hosts: Cluster, tree: Path, *ssh_options: str) -> Iterator[Callable[[], float]]:
     """Runs sshd on the publisher's host, and yields a function that times a copy of the tree to the receiver."""
     address = hosts.network.address(PUBLISHER)
     folder = Path(tempfile.mkdtemp(dir=hosts.work, prefix="ssh."))
     configure(folder, address)
-    ssh = shlex.join(["ssh", "-F", str(folder / "ssh_config")])
+    ssh = shlex.join(["ssh", "-F", str(folder / "ssh_config"), *ssh_options])
     copy = hosts.on(RECEIVER, "rsync", "-r", "-e", ssh, f"{address}:{tree}/", hosts.rsync_copy(RECEIVER, tree))
     log = folder / "sshd.log"
     with log.open("w") as output:
