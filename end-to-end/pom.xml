@@ -105,6 +105,8 @@
                                 <fileswarm.preparation>${launcher.preparation}</fileswarm.preparation>
                                 <fileswarm.processes>${launcher.always}</fileswarm.processes>
                                 <fileswarm.test.long>${test.long}</fileswarm.test.long>
+                                <!-- Otherwise Tomcat sets this to the first tracker's folder, and each later tracker creates that folder again. -->
+                                <catalina.home>${project.build.directory}</catalina.home>
                             </systemPropertyVariables>
                             <environmentVariables>
                                 <FILESWARM_JAVA_OPTS>${launcher.jvm.options}</FILESWARM_JAVA_OPTS>

@@ -193,6 +193,8 @@
                         <spring.aot.enabled>true</spring.aot.enabled>
                         <!-- Otherwise each tracker that starts or stops resets the logging of all others in the JVM. -->
                         <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
+                        <!-- Otherwise Tomcat sets this to the first tracker's folder, and each later tracker creates that folder again. -->
+                        <catalina.home>${project.build.directory}</catalina.home>
                         <fileswarm.test.mongodb.image>${test.mongodb.image}</fileswarm.test.mongodb.image>
                     </systemPropertyVariables>
                     <environmentVariables>
