@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
@@ -75,6 +76,13 @@ public final class CommandLineRunner {
         return ProcessHandle.current()
                 .children()
                 .filter(child -> commandLine(child).contains(home().toString()));
+    }
+
+    /** Ends the background agents of this home, and waits until none of them can write to it. */
+    public void endAgents() {
+        run("stop");
+        agents().forEach(ProcessHandle::destroyForcibly); // where one was about to run
+        Await.until(() -> agents().findAny().isEmpty());
     }
 
     /** All of it, where the JDK reads the first page only; empty where the process has ended. */

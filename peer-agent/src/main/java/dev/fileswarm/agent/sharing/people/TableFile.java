@@ -43,6 +43,10 @@ public final class TableFile {
         PrivateFiles.write(file, JSON.writeValueAsString(new Seen(seenAt.toString(), tracker, rows)) + "\n");
     }
 
+    boolean hasFolder() {
+        return Files.isDirectory(file.getParent());
+    }
+
     public Optional<Seen> read() throws IOException {
         UnusableFileException.refuseFolder(file);
         try {

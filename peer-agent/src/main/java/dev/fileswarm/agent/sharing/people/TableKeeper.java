@@ -251,6 +251,7 @@ final class TableKeeper implements AutoCloseable {
         lastWriteNanos = clock.nanos();
         isDirty = false;
         if (!table.isKnown()) return;
+        if (!file.hasFolder()) return; // writing would create a deleted home again
         try {
             file.write(seenAt, tracker.url(), table.rows());
         } catch (ClosedByInterruptException e) {

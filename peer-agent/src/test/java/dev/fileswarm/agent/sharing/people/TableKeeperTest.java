@@ -13,6 +13,7 @@ import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -162,6 +163,17 @@ class TableKeeperTest {
         hearOf(new FeedEvent.MessageWaiting());
         keeper.close();
         assertThat(writtenAsOf()).isEqualTo(clock.now().toString());
+    }
+
+    @Test
+    void a_deleted_home_is_not_created_again() throws IOException {
+        Await.until(() -> writtenAsOf().equals(clock.now().toString()));
+        Files.delete(folder.resolve(TableFile.FILE_NAME));
+        Files.delete(folder);
+
+        keeper.close();
+
+        assertThat(folder).doesNotExist();
     }
 
     @Test

@@ -55,9 +55,7 @@ class ShellAgentTest {
     @AfterEach
     void close() {
         shell.close();
-        elsewhere.run("stop");
-        elsewhere.agents().forEach(ProcessHandle::destroyForcibly); // where one was about to run
-        Await.until(() -> elsewhere.agents().findAny().isEmpty());
+        elsewhere.endAgents();
         tracker.close();
     }
 

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,12 @@ class ShellCommandTest {
 
     @TempDir
     Path folder;
+
+    /** Commands such as {@code message} start an agent. */
+    @AfterEach
+    void endAgents() {
+        new CommandLineRunner(folder).endAgents();
+    }
 
     @Test
     void several_commands_run_one_after_the_other_and_what_is_missing_is_asked_for() throws IOException {
