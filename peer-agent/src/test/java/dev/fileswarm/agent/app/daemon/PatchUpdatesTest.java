@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 @Tag("slow")
 class PatchUpdatesTest extends SubscriberFixture {
+    private static final String NO_PATCH = "no patch (machines still reuse unchanged data): ";
     private static final int TENSOR_BYTES = 2_400_004;
     private static final int FEW_BYTES = 100_000;
 
@@ -197,7 +198,7 @@ class PatchUpdatesTest extends SubscriberFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"anna, trees, no patch: the home's disk", "ben, indexes, continuing without"})
+    @CsvSource({"anna, trees, " + NO_PATCH + "the home's disk", "ben, indexes, continuing without"})
     void a_home_without_room_for_the_patch_does_without_it(String machine, String full, String note) throws Exception {
         agents.agent(machine);
         try (SmallDisk _ =
@@ -219,13 +220,13 @@ class PatchUpdatesTest extends SubscriberFixture {
 
         writeShards("wxyz");
         assertThat(push(false, null).patch()).isNull();
-        assertThat(events.toString()).contains("no patch: a sample of the files does not resemble v1");
+        assertThat(events.toString()).contains(NO_PATCH + "a sample of the files does not resemble v1");
 
         train(2);
         writeShards("wxyz");
         assertThat(push(true, source.toString()).patch()).isNull();
         assertThat(events.toString())
-                .contains("no patch: files in " + source + " are missing, or differ from those of v2");
+                .contains(NO_PATCH + "files in " + source + " are missing, or differ from those of v2");
 
         agents.agent("anna").withdraw(List.of("anna/app:v3"));
         assertThat(step().patch()).isNull();

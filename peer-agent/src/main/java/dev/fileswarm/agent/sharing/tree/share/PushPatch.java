@@ -144,7 +144,7 @@ final class PushPatch implements ScanObserver, Closeable {
     Optional<String> explanation() {
         return Optional.ofNullable(problem)
                 .filter(_ -> isExpected || writer != null)
-                .map(why -> "no patch: " + why);
+                .map(why -> "no patch (machines still reuse unchanged data): " + why);
     }
 
     @Override
