@@ -3,12 +3,15 @@ package dev.fileswarm.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.peer.transfer.Await;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +69,40 @@ class SubscribeCommandsTest {
         assertThat(anna.run("subscribe", "anna/app", "--into=srv", "--foreground", "--ready-port=65536")
                         .err())
                 .contains("invalid value");
+    }
+
+    @Test
+    void a_foreground_subscription_says_that_it_waits_for_a_first_version() throws Exception {
+        assertThat(errorsInForeground("anna/app:beta", err -> err.contains("waiting")))
+                .contains("waiting for a version of anna/app:beta: nothing has been pushed to this tag");
+    }
+
+    @Test
+    void a_foreground_subscription_to_a_mistyped_name_suggests_the_right_one() throws Exception {
+        assertThat(errorsInForeground("anna/apq", err -> err.contains("waiting")))
+                .contains("did you mean", "anna/app");
+    }
+
+    @Test
+    void a_foreground_subscription_with_a_version_does_not_say_that_it_waits() throws Exception {
+        assertThat(errorsInForeground("anna/app", _ -> Files.exists(into.resolve("current/name"))))
+                .doesNotContain("waiting for a version");
+    }
+
+    /** Subscribes until the condition holds, and returns the command's standard error. */
+    private String errorsInForeground(String reference, Predicate<String> isDone) throws Exception {
+        CommandLineRunner ben = homes.registered("ben");
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Thread agent = Thread.startVirtualThread(() -> Main.run(
+                ben.surroundings(new ByteArrayOutputStream(), err),
+                List.of("subscribe", reference, "--into=srv", "--foreground")));
+        try {
+            Await.until(() -> isDone.test(err.toString(StandardCharsets.UTF_8)));
+        } finally {
+            ben.run("stop");
+            agent.join();
+        }
+        return err.toString(StandardCharsets.UTF_8);
     }
 
     @Test

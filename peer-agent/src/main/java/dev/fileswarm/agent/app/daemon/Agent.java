@@ -8,6 +8,7 @@ import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.fleet.subscription.Subscriptions;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transfer.Membership;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
@@ -39,7 +40,6 @@ import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.RolloutsService;
 import dev.fileswarm.agent.service.Share;
-import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
@@ -379,7 +379,7 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     @Override
-    public SubscriptionsService subscriptions() {
+    public Subscriptions subscriptions() {
         return services.subscriptions();
     }
 

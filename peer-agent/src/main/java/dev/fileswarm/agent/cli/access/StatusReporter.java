@@ -6,7 +6,6 @@ import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerFeature;
@@ -86,7 +85,7 @@ public final class StatusReporter implements AutoCloseable {
             new MemberClient(tracker)
                     .report(self, new MemberClient.Status(site.get().orElse(null), freeBytes(folders)));
             return true;
-        } catch (IOException | AgentException | CommandFailure e) {
+        } catch (IOException | CommandFailure e) {
             log.debug("Cannot report this machine's status: {}", e.getMessage());
             return false;
         }

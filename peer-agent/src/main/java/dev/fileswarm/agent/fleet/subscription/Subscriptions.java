@@ -237,6 +237,28 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         return List.copyOf(unserved);
     }
 
+    /**
+     * Waits for the tracker's first answer after {@link #start}, and returns why a subscription has no version. Empty if it has one
+     * on disk or on its way, and for pins and archives.
+     */
+    public Optional<Advice> awaitWhyEmpty(Subscription subscription) throws InterruptedException {
+        if (subscription.pinsVersion() || subscription.archive()) return Optional.empty();
+        sync.awaitFirstRound();
+        try {
+            if (isEmpty(subscription) && sync.problemOf(subscription) == null) findHint(subscription.pattern());
+        } catch (IOException e) {
+            log.debug("cannot look for a name like {}: {}", subscription.reference(), e.getMessage());
+        }
+        return isEmpty(subscription) ? Optional.of(whyUnassigned(subscription)) : Optional.empty();
+    }
+
+    private boolean isEmpty(Subscription subscription) {
+        return followers.all().stream()
+                .filter(worker -> worker.subscription().equals(subscription))
+                .allMatch(worker -> worker.status().progress() == null
+                        && !Files.exists(worker.path().resolve(SubscribedFolder.CURRENT)));
+    }
+
     private void findHint(TagPattern pattern) throws IOException {
         hints.remove(pattern);
         if (pattern.name() == null) return;

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -54,6 +55,7 @@ final class TrackerSync {
     private final Consumer<Advice> notices;
     private final TrackerLoop loop = new TrackerLoop("read assignments", POLL_INTERVAL, new Semaphore(0), this::sync);
     private final AtomicBoolean mustRegister = new AtomicBoolean(true);
+    private final CountDownLatch firstRound = new CountDownLatch(1);
     private volatile List<Subscription> subscriptions = List.of();
     private volatile boolean refusesArchives;
     private volatile boolean refusesAttachable;
@@ -122,7 +124,13 @@ final class TrackerSync {
             throw e;
         } finally {
             lock.unlock();
+            firstRound.countDown();
         }
+    }
+
+    /** Waits until a round has succeeded or failed. */
+    void awaitFirstRound() throws InterruptedException {
+        firstRound.await();
     }
 
     private void register() throws TrackerException {

@@ -21,6 +21,23 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SubscribedVersionsTest extends SubscriberFixture {
     @Test
+    void a_folder_whose_first_switch_was_interrupted_is_not_called_empty_while_the_tracker_is_down() throws Exception {
+        subscribe(2, "echo started >>../runs; sleep 60");
+        Subscription subscription = ben().list().getFirst().subscription();
+        assertThat(agents.agent("ben").subscriptions().awaitWhyEmpty(subscription))
+                .isPresent();
+        push("one");
+        tracker.release(APP);
+        TestAgent.until("the hook's start", () -> !hookRuns().isEmpty());
+
+        agents.tracker.away(true);
+        restartBen();
+
+        assertThat(agents.agent("ben").subscriptions().awaitWhyEmpty(subscription))
+                .isEmpty();
+    }
+
+    @Test
     void current_follows_the_tag_and_unchanged_files_are_read_only_hard_links() throws Exception {
         subscribe(2, null);
         assertThat(ben().list().getFirst().progress().reason()).isEqualTo("nothing has been pushed to this tag");

@@ -190,7 +190,7 @@ public abstract class AgentCommand extends Command {
     }
 
     /** What is to be done once the agent runs; interrupted when that is to stop. */
-    void started(Agent agent) throws AgentException, IOException, InterruptedException {}
+    protected void started(Agent agent) throws AgentException, IOException, InterruptedException {}
 
     /** A line about what happens. */
     final void say(String line) {

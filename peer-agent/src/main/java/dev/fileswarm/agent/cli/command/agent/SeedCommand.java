@@ -55,7 +55,7 @@ public final class SeedCommand extends AgentCommand {
     }
 
     @Override
-    void started(Agent agent) throws AgentException, IOException, InterruptedException {
+    protected void started(Agent agent) throws AgentException, IOException, InterruptedException {
         OfferRequest request = new OfferRequest(List.of(seeded.toString()), null, null, false, true);
         OfferReport report = agent.offer(request, new AgentReporter(output()));
         say("seeding " + seeded + ": " + Count.of(report.offered() + report.alreadyOffered(), "file")

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
@@ -210,6 +211,15 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
         fields.put("artifacts", statuses.stream().map(StatusRows::fields).toList());
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    @Override
+    protected void started(Agent agent) throws InterruptedException {
+        Subscription subscription = subscription();
+        agent.subscriptions()
+                .awaitWhyEmpty(subscription)
+                .map(Advice.of("waiting for a version of " + subscription.reference() + ": ")::and)
+                .ifPresent(output()::note);
     }
 
     /** Checks a path, but keeps its text, since a {@link Path} would merge the slashes of {@code s3://}. */
