@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -55,6 +56,8 @@ public final class Library {
 
     private final Map<Runnable, ContentId> watchers = new ConcurrentHashMap<>();
 
+    private final Map<CountDownLatch, ContentId> expected = new ConcurrentHashMap<>();
+
     /** By the names of the copies. */
     private final Map<String, ContentId> provisional = new ConcurrentHashMap<>();
 
@@ -84,6 +87,23 @@ public final class Library {
         add(hold);
         announce(hold.content());
         return () -> withdraw(hold);
+    }
+
+    /** Notes that a hold of the content is about to be added. Close the result once it has been, or has failed. */
+    public Registration expect(ContentId content) {
+        CountDownLatch isSettled = new CountDownLatch(1);
+        expected.put(isSettled, content);
+        return () -> {
+            expected.remove(isSettled);
+            isSettled.countDown();
+        };
+    }
+
+    /** Waits for the holds of the content that are {@linkplain #expect expected} now. */
+    public void awaitExpected(ContentId content) throws InterruptedException {
+        for (Map.Entry<CountDownLatch, ContentId> entry : expected.entrySet()) {
+            if (entry.getValue().equals(content)) entry.getKey().await();
+        }
     }
 
     /** Removes a hold, and announces what is left of its content. */

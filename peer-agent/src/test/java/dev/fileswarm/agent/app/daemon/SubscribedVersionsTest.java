@@ -14,12 +14,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import mockwebserver3.MockResponse;
+import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a subscription keeps on disk. */
 @Tag("slow")
 class SubscribedVersionsTest extends SubscriberFixture {
+    @Test
+    void a_publisher_that_hears_of_its_version_before_its_push_ends_takes_it_from_its_own_files() throws Exception {
+        push("one");
+        agents.agent("anna")
+                .subscriptions()
+                .subscribe(new Subscription(APP, into.toString(), 2, null, null, 60, false));
+        agents.tracker.intercept(this::assignV2BeforeAnswering);
+
+        push("two");
+
+        TestAgent.until("the switch", () -> Files.exists(into.resolve("current")));
+        assertThat(current()).isEqualTo("two");
+    }
+
+    /** Answers as usual, but late if the request has moved the tag to v2. */
+    private MockResponse assignV2BeforeAnswering(RecordedRequest request) {
+        agents.tracker.intercept(_ -> null);
+        MockResponse answer = agents.tracker.dispatch(request);
+        if (agents.tracker.artifacts.lastMove("anna", "app", "latest").version().number() == 1) {
+            agents.tracker.intercept(this::assignV2BeforeAnswering);
+            return answer;
+        }
+        tracker.release(APP);
+        return answer.newBuilder().headersDelay(2, TimeUnit.SECONDS).build();
+    }
+
     @Test
     void a_folder_whose_first_switch_was_interrupted_is_not_called_empty_while_the_tracker_is_down() throws Exception {
         subscribe(2, "echo started >>../runs; sleep 60");

@@ -124,6 +124,7 @@ public final class TreeIndexes {
             AgentListener listener,
             LongConsumer wireBytes)
             throws AgentException, IOException, InterruptedException {
+        transfers.library().awaitExpected(download.body()); // a transfer looks for local copies only when it starts
         owners.remember(download);
         return cache.open(
                 download.tree(),

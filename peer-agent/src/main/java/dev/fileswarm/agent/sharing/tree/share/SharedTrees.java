@@ -86,6 +86,11 @@ public final class SharedTrees implements AutoCloseable {
         return CopyFolder.create(storeFolder, isPrivate);
     }
 
+    /** Makes this machine's downloads of a tree wait until the result is closed, so that they find its copy. */
+    Library.Registration expect(ContentId body) {
+        return library.expect(body);
+    }
+
     /** Stores and serves a copy whose folder is complete, in place of the copies that it makes obsolete. */
     void add(TreeCopy copy, CopyFolder copyFolder) throws IOException {
         copyFolder.sync();

@@ -33,6 +33,7 @@ import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.OwnFiles;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
 import java.io.IOException;
@@ -110,18 +111,22 @@ public final class TreePublisher {
             long added = trees.has(scan.id().toString()) ? 0 : Math.max(0, contents - replacedHoldings(target, source));
             quotas.check(added).forEach(text -> listener.on(new AgentEvent.Warning(text)));
             folder.sync(); // now, because subscribers look for a source as soon as the tag moves
-            PublishedVersion published = artifacts.publish(
-                    target,
-                    scan.id().toString(),
-                    scan.body(),
-                    summary.totalFileBytes(),
-                    summary.fileCount(),
-                    request.message(),
-                    attributes);
-            if (!published.created()) keepSignedPatch(published.version(), folder);
-            // Moved only now, because a failed push deletes its snapshot.
-            if (isMoved) moveToSnapshot(source, folder);
-            trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
+            PublishedVersion published;
+            // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
+            try (Library.Registration _ = trees.expect(scan.body())) {
+                published = artifacts.publish(
+                        target,
+                        scan.id().toString(),
+                        scan.body(),
+                        summary.totalFileBytes(),
+                        summary.fileCount(),
+                        request.message(),
+                        attributes);
+                if (!published.created()) keepSignedPatch(published.version(), folder);
+                // Moved only now, because a failed push deletes its snapshot.
+                if (isMoved) moveToSnapshot(source, folder);
+                trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
+            }
             isAdded = true;
             patch.explanation()
                     .filter(_ -> published.created())
