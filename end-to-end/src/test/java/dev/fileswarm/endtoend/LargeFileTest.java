@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -65,7 +65,7 @@ class LargeFileTest {
 
     /** Random bytes in every chunk, so that no two chunks are alike. The rest is holes. */
     private static void makeLarge(Path file, int bytesPerMebibyte) throws IOException {
-        Random random = new Random(8);
+        SplittableRandom random = new SplittableRandom(8);
         byte[] bytes = new byte[bytesPerMebibyte];
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.setLength(SIZE);
