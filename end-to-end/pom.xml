@@ -19,8 +19,7 @@
         <launcher.jvm.options>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:-UsePerfData ${test.startup.options}</launcher.jvm.options>
         <!-- Whether every command, agent and tracker goes through the launcher, instead of most running in the tests' JVM. -->
         <launcher.always>false</launcher.always>
-        <!-- Many agents and trackers share this JVM, so their virtual threads get more carriers than there are processors. -->
-        <test.compiler.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -Xmn256m -Djdk.virtualThreadScheduler.parallelism=8 ${test.startup.options}</test.compiler.options>
+        <test.compiler.options>@../packaging/lib/jvm/transfer.args @src/test/jvm.args ${test.startup.options}</test.compiler.options>
     </properties>
 
     <dependencies>

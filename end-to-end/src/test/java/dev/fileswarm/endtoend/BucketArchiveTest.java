@@ -164,7 +164,6 @@ class BucketArchiveTest extends BucketScenario {
 
     @Test
     void a_version_larger_than_the_cache_is_served_within_it() throws IOException {
-        commandLimitSeconds = 360; // moving 150 MiB can take over two minutes beside the other tests
         Files.writeString(network.folder("vault").resolve("config.toml"), "bucket-cache-size = \"128MiB\"\n");
         startArchive("vault", "");
         Files.write(source(1).resolve("large"), random(140 << 20, 7));

@@ -29,7 +29,6 @@ abstract class BucketScenario {
     TestBucket bucket;
     Network network;
     Running publisher;
-    long commandLimitSeconds = Fileswarm.TIMEOUT.toSeconds();
 
     @BeforeEach
     void start() throws IOException {
@@ -46,7 +45,7 @@ abstract class BucketScenario {
 
     /** A home that has the bucket's credentials. */
     Fileswarm home(String name) {
-        return bucket.grant(network.home(name)).within(commandLimitSeconds);
+        return bucket.grant(network.home(name));
     }
 
     /** Each {@code %s} in the command stands for one argument. */

@@ -50,7 +50,7 @@ class DiskTrafficTest {
         try (Network network = Network.start(folder)) {
             Path model = network.folder("model");
             for (int shard = 0; shard < SHARDS; shard++) writeShard(model, shard);
-            List<Running> agents = network.peerProcesses("anna", "ben");
+            List<Running> agents = network.optimizedPeerProcesses("anna", "ben");
             Fileswarm anna = network.home("anna");
 
             Io beforePush = Io.of(agents.getFirst());
@@ -66,7 +66,7 @@ class DiskTrafficTest {
                     .expect(0);
             anna.run("rollout", "status", "model", "--wait").expect(0);
             agents.forEach(Running::kill);
-            agents = network.peerProcesses("anna", "ben");
+            agents = network.optimizedPeerProcesses("anna", "ben");
             update(anna, model, 3);
             Io publisherBefore = Io.of(agents.getFirst());
             Io subscriberBefore = Io.of(agents.getLast());

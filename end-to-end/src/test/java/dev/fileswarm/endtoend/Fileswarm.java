@@ -115,6 +115,14 @@ final class Fileswarm {
         return new Fileswarm(home, prefix, environment, limitSeconds, true, onStart);
     }
 
+    /**
+     * For a process that moves more than a few megabytes. The tests' options switch off the optimizing compiler, without
+     * which a process encrypts only about 10 MB/s.
+     */
+    Fileswarm asOptimizedProcess() {
+        return asProcess().with(JAVA_OPTIONS, agentOptions + " -XX:CompilationMode=default");
+    }
+
     /** Reports each command that {@link #start} starts. */
     Fileswarm onStart(Consumer<Running> listener) {
         return new Fileswarm(home, prefix, environment, limitSeconds, isProcess, listener);

@@ -57,9 +57,9 @@ enum ModelServer {
                 : ServingTools.require(tool).resolve("models");
     }
 
-    /** Real weights need agents with the optimizing compiler, which tests switch off. It hashes and encrypts far faster. */
+    /** Real weights are too large for a process with the tests' JVM options. */
     Fileswarm agentIn(Fileswarm home) {
-        return this == STAND_IN ? home : home.asProcess().with(Fileswarm.JAVA_OPTIONS, "");
+        return this == STAND_IN ? home : home.asOptimizedProcess();
     }
 
     @Override

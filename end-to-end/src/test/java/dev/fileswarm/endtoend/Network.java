@@ -81,6 +81,11 @@ final class Network implements AutoCloseable {
         return online(name -> home(name).asProcess(), names);
     }
 
+    /** See {@link Fileswarm#asOptimizedProcess}. */
+    List<Running> optimizedPeerProcesses(String... names) {
+        return online(name -> home(name).asOptimizedProcess(), names);
+    }
+
     private List<Running> online(Function<String, Fileswarm> homes, String... names) {
         List<Running> peers = Stream.of(names)
                 .map(name -> homes.apply(name).start("peer", name))
