@@ -17,6 +17,7 @@
 
     <modules>
         <module>build</module>
+        <module>protocol</module>
         <module>tracker-service</module>
         <module>peer-agent</module>
         <module>end-to-end</module>
@@ -397,7 +398,7 @@
                     <version>${license-maven-plugin.version}</version>
                     <configuration>
                         <excludedScopes>test</excludedScopes>
-                        <excludedGroups>com.google.errorprone</excludedGroups>
+                        <excludedGroups>com.google.errorprone|dev.fileswarm</excludedGroups>
                         <outputDirectory>${project.build.directory}</outputDirectory>
                         <force>true</force>
                     </configuration>

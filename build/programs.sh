@@ -15,7 +15,7 @@ run_maven() {
     {
         maven_status=0
         JAVA_HOME=$java_home MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
-            mvn --batch-mode --threads 2 --file "$root/pom.xml" --projects tracker-service,peer-agent \
+            mvn --batch-mode --threads 2 --file "$root/pom.xml" --projects protocol,tracker-service,peer-agent \
             -Dtoolchain.jdk.env=JAVA_HOME -DskipTests -Dmaven.test.skip "$@" 2>&1 || maven_status=$?
         printf '\nexit %s\n' "$maven_status"
     } | tee "$build_log" | print_maven_progress >&2 || die "the build failed; see $build_log"
@@ -39,7 +39,7 @@ print_maven_progress() {
 
 build_programs() {
     # Maven overwrites a jar in place, which would break a running program that still loads classes from it.
-    for jar in "$executable_tracker_jar" "$agent_jar"; do
+    for jar in "$executable_tracker_jar" "$agent_jar" "${agent_jar%/*}"/lib/fileswarm-protocol-*.jar; do
         if [ -f "$jar" ]; then cp -p "$jar" "$jar.new" && mv -f "$jar.new" "$jar"; fi
     done
     say "building (log: $root/target/build.log)"
@@ -50,7 +50,8 @@ build_programs() {
 
 # has_changed MODULE STAMP
 has_changed() {
-    [ -n "$(find "$root/pom.xml" "$root/$1/pom.xml" "$root/$1/src/main" "$root/web/kit" -type f -newer "$2" 2>/dev/null | head -n 1)" ]
+    [ -n "$(find "$root/pom.xml" "$root/$1/pom.xml" "$root/$1/src/main" "$root/protocol/pom.xml" "$root/protocol/src/main" \
+        "$root/web/kit" -type f -newer "$2" 2>/dev/null | head -n 1)" ]
 }
 
 # build_if_stale [COMMAND]: with FILESWARM_NO_BUILD, only checks that the program for the command exists.

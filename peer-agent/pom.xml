@@ -18,6 +18,11 @@
 
     <dependencies>
         <dependency>
+            <groupId>dev.fileswarm</groupId>
+            <artifactId>fileswarm-protocol</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>

@@ -18,6 +18,11 @@
 
     <dependencies>
         <dependency>
+            <groupId>dev.fileswarm</groupId>
+            <artifactId>fileswarm-protocol</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webmvc</artifactId>
         </dependency>

@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
@@ -17,7 +17,7 @@ public final class SignatureVectors {
 
     public static final String TRACKER_ID = text("/cluster/trackerId");
     public static final PeerInfo MEMBER = new PeerInfo(
-            PeerName.of(text("/member/name")),
+            new PeerName(text("/member/name")),
             text("/member/publicKey"),
             true,
             Instant.EPOCH,

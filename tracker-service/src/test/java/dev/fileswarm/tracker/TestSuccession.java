@@ -2,8 +2,7 @@ package dev.fileswarm.tracker;
 
 import static dev.fileswarm.tracker.Api.body;
 
-import dev.fileswarm.tracker.shared.Sha256;
-import java.util.HexFormat;
+import dev.fileswarm.protocol.content.Digest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,10 +53,9 @@ public final class TestSuccession {
     }
 
     private static String digest(Map<String, Object> limit) {
-        return HexFormat.of()
-                .formatHex(Sha256.of("fileswarm-succession-artifact/1\n"
+        return Digest.sha256("fileswarm-succession-artifact/1\n"
                         + TestVersion.fields("salt", limit.get("salt"), "name", limit.get("name"))
                         + TestVersion.fields(
-                                "last-number", limit.get("lastNumber"), "last-counter", limit.get("lastCounter"))));
+                                "last-number", limit.get("lastNumber"), "last-counter", limit.get("lastCounter"))).toString();
     }
 }

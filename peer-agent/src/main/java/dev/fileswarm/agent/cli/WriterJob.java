@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli;
 
 import dev.fileswarm.agent.app.daemon.Agent;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -18,6 +17,7 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.sharing.artifact.WriterKey;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

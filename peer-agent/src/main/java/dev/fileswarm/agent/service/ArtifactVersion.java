@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.protocol.name.Reference;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

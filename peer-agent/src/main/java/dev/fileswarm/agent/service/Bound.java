@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

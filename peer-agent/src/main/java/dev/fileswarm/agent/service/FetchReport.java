@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.tracker.Offer;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

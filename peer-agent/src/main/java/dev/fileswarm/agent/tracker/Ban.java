@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 
 /** A name that the tracker's operator has shut out. */
 public record Ban(PeerName name) {

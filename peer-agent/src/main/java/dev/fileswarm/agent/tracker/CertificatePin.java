@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.Digest;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

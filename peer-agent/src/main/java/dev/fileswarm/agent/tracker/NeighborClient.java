@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

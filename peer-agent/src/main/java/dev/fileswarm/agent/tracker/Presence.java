@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 
 /** Hears how this peer stands with the tracker. Called on the presence's own thread; must not block for long. */
 public interface PresenceListener {

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.time.Supervisor;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import java.util.function.Consumer;
 

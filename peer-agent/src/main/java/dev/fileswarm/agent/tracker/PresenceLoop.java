@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.AgentVersion;
-import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

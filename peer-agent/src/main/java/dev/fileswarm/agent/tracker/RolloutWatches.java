@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.tracker;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.ChangeSignal;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;

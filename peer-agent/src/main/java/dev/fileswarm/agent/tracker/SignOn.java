@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.AgentVersion;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Set;

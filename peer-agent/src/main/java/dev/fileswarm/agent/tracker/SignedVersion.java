@@ -1,10 +1,9 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -33,7 +32,6 @@ public record SignedVersion(
         Map<String, String> attributes,
         String signature,
         int completeCopies) {
-    private static final String TREE_PREFIX = "tree-";
     private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
 
     public SignedVersion {
@@ -48,7 +46,7 @@ public record SignedVersion(
         if (number < 1 || size < 0 || files < 0 || time.isBefore(Instant.EPOCH) || time.isAfter(MAX_TIME)) {
             throw new IllegalArgumentException("number, size, file count or time of a version is out of range");
         }
-        if (!isTreeId(tree)) throw new IllegalArgumentException("\"tree\" is not a tree id");
+        if (ContentId.indexOfTree(tree).isEmpty()) throw new IllegalArgumentException("\"tree\" is not a tree id");
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
     }
 
@@ -89,13 +87,5 @@ public record SignedVersion(
     public SignedVersion withoutCopyCount() {
         return new SignedVersion(
                 owner, ownerKey, name, number, tree, body, size, files, time, message, attributes, signature, 0);
-    }
-
-    private static boolean isTreeId(String text) {
-        return text.startsWith(TREE_PREFIX)
-                && ContentId.parse(text.substring(TREE_PREFIX.length()))
-                                .layout()
-                                .kind()
-                        == ChunkLayout.Kind.STANDARD;
     }
 }

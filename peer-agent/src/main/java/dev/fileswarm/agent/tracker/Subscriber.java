@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.Health;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.StepProgress;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;

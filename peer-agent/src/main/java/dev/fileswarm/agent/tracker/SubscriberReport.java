@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.Health;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.StepProgress;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.protocol.name.Reference;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.List;
 import java.util.Locale;
 

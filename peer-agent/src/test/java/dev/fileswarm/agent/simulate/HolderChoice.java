@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.transfer.SimulatedEnd;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.swarm.download.engine.DialFailedException.Kind;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.util.Locale;
 
 /** A swarm to simulate: one holder of a file, and peers who want it. Each method changes one thing and returns this. */

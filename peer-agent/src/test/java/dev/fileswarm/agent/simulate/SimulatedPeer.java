@@ -1,10 +1,5 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.session.HelloCheck;
 import dev.fileswarm.agent.peer.transfer.PoolSettings;
 import dev.fileswarm.agent.peer.transfer.SimulatedEnd;
@@ -19,6 +14,11 @@ import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.MadeUpContent;
 import dev.fileswarm.agent.swarm.download.engine.SiteQuery;
 import dev.fileswarm.agent.swarm.download.engine.SteppedDownload;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

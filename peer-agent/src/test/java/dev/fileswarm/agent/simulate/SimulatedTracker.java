@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.selection.SiteView;
 import dev.fileswarm.agent.swarm.download.engine.SiteQuery;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.simulate;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.simulate.Scenario.Fault;
 import dev.fileswarm.agent.simulate.SimulatedPeer.Conduct;
 import dev.fileswarm.agent.swarm.download.engine.MadeUpContent;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.name.PeerName;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;

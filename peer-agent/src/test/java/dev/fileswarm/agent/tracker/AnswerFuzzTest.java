@@ -3,7 +3,7 @@ package dev.fileswarm.agent.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Mutations;
-import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.transfer.Await;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

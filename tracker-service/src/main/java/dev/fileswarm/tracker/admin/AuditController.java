@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.admin;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditEntry;
 import dev.fileswarm.tracker.audit.AuditLog;
@@ -9,7 +10,6 @@ import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;

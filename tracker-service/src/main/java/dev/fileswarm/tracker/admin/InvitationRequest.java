@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.admin;
 
+import dev.fileswarm.protocol.name.Label;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.invitation.Terms;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.Label;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.Max;
@@ -64,7 +64,7 @@ record InvitationRequest(
                 Objects.requireNonNullElse(reusableNames, false),
                 note,
                 null,
-                replaces == null ? null : replaced(peers.known(PeerName.of(replaces))));
+                replaces == null ? null : replaced(peers.known(new PeerName(replaces))));
         if (replaces != null
                 && (count != 1
                         || !terms.groups().isEmpty()
@@ -89,6 +89,6 @@ record InvitationRequest(
     private static Terms.Replaced replaced(PeerInfo member) {
         if (!member.hasKey() || member.ephemeral())
             throw ProblemException.invalid("replaces", "must name a member that has a key and is not ephemeral");
-        return new Terms.Replaced(member.name().text(), member.key());
+        return new Terms.Replaced(member.name().value(), member.key());
     }
 }

@@ -3,6 +3,8 @@ package dev.fileswarm.tracker.admin;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.name.Label;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.peer.ArtifactRoles;
 import dev.fileswarm.tracker.peer.Member;
@@ -12,9 +14,7 @@ import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.rollout.MemberRollouts;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.Label;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -105,7 +105,7 @@ class MemberController {
         Peers.requireOperator(caller);
         Predicate<Member> filter =
                 member -> (vanished || member.peer().online() || !member.peer().ephemeral())
-                        && (q == null || member.peer().name().key().contains(q.toLowerCase(Locale.ROOT)))
+                        && (q == null || member.peer().name().lowerCase().contains(q.toLowerCase(Locale.ROOT)))
                         && (group == null || member.peer().groups().contains(group))
                         && matches(site, member.site())
                         && matches(invitation, member.invitation())

@@ -52,7 +52,7 @@ record MemberView(
     static MemberView of(Member member, boolean outdated, List<String> subscriptions) {
         PeerInfo peer = member.peer();
         return new MemberView(
-                peer.name().text(),
+                peer.name().value(),
                 peer.key(),
                 peer.online(),
                 member.banned(),

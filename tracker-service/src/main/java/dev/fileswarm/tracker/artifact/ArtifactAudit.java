@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

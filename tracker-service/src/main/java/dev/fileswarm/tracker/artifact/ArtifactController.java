@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.tracker.content.FileName;
 import dev.fileswarm.tracker.content.SearchWords;
 import dev.fileswarm.tracker.problem.ErrorCode;
@@ -7,7 +9,6 @@ import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -266,7 +267,7 @@ class ArtifactController {
     @Operation(
             operationId = "moveTag",
             summary = "Create or move a tag",
-            description = "For the owner and its writers. The tag " + TagMove.NAME_RULE
+            description = "For the owner and its writers. The tag " + Reference.Tag.RULE
                     + ". After version-conflict, read the sequence and sign again.")
     @Fails({
         ErrorCode.NOT_ALLOWED,

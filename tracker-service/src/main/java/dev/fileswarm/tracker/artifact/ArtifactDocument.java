@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.content.FileName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +53,7 @@ record ArtifactDocument(
     static ArtifactDocument unused(ArtifactId id) {
         return new ArtifactDocument(
                 id.key(),
-                id.owner().key(),
+                id.owner().lowerCase(),
                 id.name(),
                 NOBODY,
                 FileName.words(id.name()),
@@ -67,7 +67,7 @@ record ArtifactDocument(
     }
 
     ArtifactId artifactId() {
-        return new ArtifactId(PeerName.of(owner), name);
+        return new ArtifactId(new PeerName(owner), name);
     }
 
     boolean isTombstone() {

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
@@ -7,7 +8,6 @@ import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.swarm.CompleteCopies;
 import java.time.Clock;
 import java.time.Duration;
@@ -104,7 +104,7 @@ class ArtifactQueries {
                 peers.findAll(ids.stream().map(ArtifactId::owner).collect(Collectors.toSet()));
         return found.stream()
                 .flatMap(artifact -> Owned.of(
-                        artifact, owners.get(PeerName.of(artifact.owner())), audiences.apply(artifact.artifactId()))
+                        artifact, owners.get(new PeerName(artifact.owner())), audiences.apply(artifact.artifactId()))
                         .stream());
     }
 
@@ -229,7 +229,7 @@ class ArtifactQueries {
     }
 
     private Optional<ArtifactView> view(Owned owned, Map<String, VersionDocument> latestVersions, Sight sight) {
-        String owner = owned.owner().name().text();
+        String owner = owned.owner().name().value();
         String name = owned.artifact().name();
         boolean online = sight.see(owned.owner()).online();
         Boolean restricted = owned.audience().isPrivate() ? true : null;
@@ -269,7 +269,7 @@ class ArtifactQueries {
 
     private static VersionView view(PeerInfo owner, String name, VersionDocument version, int completeCopies) {
         return new VersionView(
-                owner.name().text(),
+                owner.name().value(),
                 owner.key(),
                 name,
                 version.number(),

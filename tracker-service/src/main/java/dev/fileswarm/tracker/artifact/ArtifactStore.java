@@ -2,7 +2,7 @@ package dev.fileswarm.tracker.artifact;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.StoreIndexes;
@@ -63,7 +63,7 @@ class ArtifactStore implements StoreIndexes {
         Query query = Query.query(where("member").ne(ArtifactDocument.NOBODY));
         if (filter.name() != null) query.addCriteria(where("name").is(filter.name()));
         if (filter.owner() != null)
-            query.addCriteria(where("owner").is(filter.owner().key()));
+            query.addCriteria(where("owner").is(filter.owner().lowerCase()));
         if (!filter.words().isEmpty()) {
             // A word has only letters and digits, so it needs no quoting in a regular expression.
             query.addCriteria(new Criteria()

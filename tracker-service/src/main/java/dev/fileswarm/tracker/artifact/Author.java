@@ -12,7 +12,7 @@ import dev.fileswarm.tracker.peer.Signatures;
  */
 record Author(PeerInfo owner, PeerInfo member, String signerName, String signerKey) {
     static Author ofOwner(PeerInfo owner) {
-        return new Author(owner, owner, owner.name().text(), owner.key());
+        return new Author(owner, owner, owner.name().value(), owner.key());
     }
 
     boolean isWriter() {

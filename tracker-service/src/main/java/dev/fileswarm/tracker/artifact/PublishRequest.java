@@ -1,7 +1,8 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.ContentId;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -50,7 +51,7 @@ record PublishRequest(
     static final String SIGNATURE_RULE = "must be 64 bytes in base64url without padding";
 
     record TagMoveRequest(
-            @NotNull @Pattern(regexp = TagMove.NAME_PATTERN, message = TagMove.NAME_RULE)
+            @NotNull @Pattern(regexp = Reference.Tag.PATTERN, message = Reference.Tag.RULE)
             String name,
 
             @NotNull @Min(1) @Max(MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
@@ -64,10 +65,10 @@ record PublishRequest(
 
     /** Checks what the annotations cannot, and returns the version to store. */
     VersionDocument toDocument(ArtifactId id, String member) {
-        if (TreeId.parse(tree).isEmpty()) {
+        if (ContentId.indexOfTree(tree).isEmpty()) {
             throw ProblemException.invalid("tree", "must be 'tree-' followed by a content id of the form ROOT-SIZE");
         }
-        if (size > ContentId.of(body).sizeBytes())
+        if (size > ContentId.parse(body).sizeBytes())
             throw ProblemException.invalid("size", "must not exceed the size of the body");
         if (message.codePointCount(0, message.length()) > MAX_MESSAGE_LENGTH
                 || !message.codePoints().allMatch(PublishRequest::isAllowedInMessage)) {

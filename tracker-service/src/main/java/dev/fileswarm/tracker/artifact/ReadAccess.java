@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,8 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.Label;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.Label;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the member's key when it was added, so that the next holder of the name inherits nothing; null for a group
  */
 record Reader(String name, @Nullable String key) {
-    static final String FORM = "@" + Label.FORM + "|[A-Za-z0-9][A-Za-z0-9._-]{0,31}";
+    static final String FORM = "@" + Label.FORM + "|" + PeerName.FORM;
     static final String RULE = "must be a member's name, or @ and a group's name in lower case";
 
     boolean isGroup() {
@@ -25,6 +26,6 @@ record Reader(String name, @Nullable String key) {
     boolean admits(PeerInfo peer) {
         return key == null
                 ? peer.groups().contains(name.substring(1))
-                : isNamed(peer.name().text()) && key.equals(peer.key());
+                : isNamed(peer.name().value()) && key.equals(peer.key());
     }
 }

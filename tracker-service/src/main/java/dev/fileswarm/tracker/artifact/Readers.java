@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.limit.Limits;
@@ -11,7 +12,6 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.ReadersVersion;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
@@ -157,7 +157,7 @@ class Readers {
                 return current;
             }
             limits.require(
-                    Quota.ARTIFACTS_PER_PEER, id.owner().key(), isNew ? 1 : 0, () -> store.countOf(current.member()));
+                    Quota.ARTIFACTS_PER_PEER, id.owner().lowerCase(), isNew ? 1 : 0, () -> store.countOf(current.member()));
             ReadersDocument changed = current.withReaders(next, clock.instant());
             if (!store.replace(stored, changed)) continue;
             audit.record(
@@ -176,13 +176,13 @@ class Readers {
 
     private Reader resolve(String name) {
         if (name.startsWith("@")) return new Reader(name, null);
-        PeerInfo member = peers.find(PeerName.of(name))
+        PeerInfo member = peers.find(new PeerName(name))
                 .orElseThrow(() -> ProblemException.unknownPeer(
                         name, "No machine is named '" + name + "'. For a group, write @" + name + "."));
         if (!member.hasKey())
             throw new ProblemException(
                     ErrorCode.NO_KEY, "'" + member.name() + "' has no key, and so cannot be a reader.");
-        return new Reader(member.name().text(), member.key());
+        return new Reader(member.name().value(), member.key());
     }
 
     private static Stream<Reader> without(List<Reader> listed, String name) {

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.Sha256;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -67,8 +67,8 @@ record ReadersDocument(
     /** The name of the artifact in grants. Agents derive the same from a version. */
     String scope() {
         String text =
-                String.join("\n", "fileswarm-scope/1", artifactId().owner().key(), name, salt);
-        byte[] hash = Sha256.of(text);
+                String.join("\n", "fileswarm-scope/1", artifactId().owner().lowerCase(), name, salt);
+        byte[] hash = Digest.sha256(text).toBytes();
         return HexFormat.of().formatHex(hash, 0, SALT_BYTES);
     }
 

@@ -3,9 +3,9 @@ package dev.fileswarm.tracker.artifact;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;
@@ -48,7 +48,7 @@ record ReadersView(
     static ReadersView of(ArtifactId id, ReadersDocument list, Peers peers) {
         Collection<PeerInfo> named = peers.findAll(list.readers().stream()
                         .filter(reader -> !reader.isGroup())
-                        .map(reader -> PeerName.of(reader.name()))
+                        .map(reader -> new PeerName(reader.name()))
                         .toList())
                 .values();
         List<Entry> entries = list.readers().stream()
@@ -60,7 +60,7 @@ record ReadersView(
                                 : named.stream().noneMatch(reader::admits)))
                 .toList();
         return new ReadersView(
-                id.owner().text(),
+                id.owner().value(),
                 id.name(),
                 entries,
                 list.salt(),

@@ -1,10 +1,9 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.PeerName;
-import dev.fileswarm.tracker.shared.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -51,7 +50,7 @@ final class SignedPayloads {
     }
 
     static byte[] ofSuccession(String cluster, PeerName owner, SuccessionDocument succession) {
-        String payload = "fileswarm-succession/1\n" + field("cluster", cluster) + field("owner", owner.key())
+        String payload = "fileswarm-succession/1\n" + field("cluster", cluster) + field("owner", owner.lowerCase())
                 + field("former-key", succession.formerKey()) + field("new-key", succession.newKey())
                 + succession.digests().stream()
                         .map(digest -> field("artifact", digest))
@@ -62,12 +61,12 @@ final class SignedPayloads {
     static String digestOf(SuccessionLimit limit) {
         String entry = "fileswarm-succession-artifact/1\n" + field("salt", limit.salt()) + field("name", limit.name())
                 + field("last-number", limit.lastNumber()) + field("last-counter", limit.lastCounter());
-        return HexFormat.of().formatHex(Sha256.of(entry));
+        return Digest.sha256(entry).toString();
     }
 
     private static byte[] payload(String domain, String cluster, ArtifactId id, String... fields) {
         String header = domain + "\n" + field("cluster", cluster)
-                + field("owner", id.owner().key()) + field("name", id.name());
+                + field("owner", id.owner().lowerCase()) + field("name", id.name());
         return (header + String.join("", fields)).getBytes(StandardCharsets.UTF_8);
     }
 

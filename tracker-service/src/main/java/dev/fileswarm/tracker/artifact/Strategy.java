@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.Label;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.Label;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,12 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.Sha256;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,7 @@ record SuccessionRequest(
         artifacts.forEach(limit -> ArtifactId.requireValidName(limit.name()));
         if (artifacts.stream().map(SuccessionLimit::name).distinct().count() < artifacts.size())
             throw ProblemException.invalid("artifacts", "must name each artifact only once");
-        String id = HexFormat.of().formatHex(Sha256.of(member + " " + signature + " " + formerSignature));
+        String id = Digest.sha256(member + " " + signature + " " + formerSignature).toString();
         return new SuccessionDocument(id, member, formerKey, newKey, artifacts, signature, formerSignature);
     }
 }

@@ -2,11 +2,10 @@ package dev.fileswarm.tracker.artifact;
 
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
+import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.Sha256;
 import io.swagger.v3.oas.annotations.media.Schema;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,6 +59,6 @@ class SuccessionReviews {
                 .map(artifact -> new Item(artifact.name(), artifact.lastNumber(), artifact.lastCounter()))
                 .toList();
         return new Review(
-                owner.name().text(), owner.key(), HexFormat.of().formatHex(Sha256.of(states.toString())), items);
+                owner.name().value(), owner.key(), Digest.sha256(states.toString()).toString(), items);
     }
 }

@@ -29,7 +29,7 @@ record SuccessionView(
 
     static SuccessionView of(PeerInfo owner, SuccessionDocument succession, Predicate<SuccessionLimit> isVisible) {
         return new SuccessionView(
-                owner.name().text(),
+                owner.name().value(),
                 succession.formerKey(),
                 succession.newKey(),
                 succession.digests(),

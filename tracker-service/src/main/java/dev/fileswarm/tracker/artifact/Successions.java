@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.peer.CallerHost;
@@ -10,7 +11,6 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -94,9 +94,9 @@ class Successions {
         store.insert(succession);
         keyChanges.commit(permit, succession.newKey(), succession.id());
         audit.recordAs(
-                owner.name().text(),
+                owner.name().value(),
                 AuditAction.REPLACE_KEY,
-                owner.name().text(),
+                owner.name().value(),
                 "invitation " + permit.invitationId() + (succession.formerSignature() == null ? ", without" : ", with")
                         + " the former key");
         readers.startEpochs(owner); // the former key's writers could read until the commit

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 
 /** An artifact and a valid tag name. The tag need not exist. */
 public record TagId(ArtifactId artifact, String name) {
@@ -15,7 +15,7 @@ public record TagId(ArtifactId artifact, String name) {
     /** The inverse of {@link #key}. */
     public static TagId parse(String key) {
         String[] parts = key.split("[/:]", 3);
-        return of(PeerName.of(parts[0]), parts[1], parts[2]);
+        return of(new PeerName(parts[0]), parts[1], parts[2]);
     }
 
     public static void requireValidName(String name) {
@@ -24,6 +24,6 @@ public record TagId(ArtifactId artifact, String name) {
 
     /** {@code owner/name:tag}, with the owner in lower case. */
     public String key() {
-        return artifact.owner().key() + "/" + artifact.name() + ":" + name;
+        return artifact.owner().lowerCase() + "/" + artifact.name() + ":" + name;
     }
 }

@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public class TagLookup {
     }
 
     public List<CurrentTag> ofOwners(Collection<PeerName> owners) {
-        return tagsOf(artifacts.withAny("owner", owners.stream().map(PeerName::key)));
+        return tagsOf(artifacts.withAny("owner", owners.stream().map(PeerName::lowerCase)));
     }
 
     /** The tags of every owner's artifact with this name. */

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
-import dev.fileswarm.tracker.shared.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +37,8 @@ record VersionDocument(
 
     /** The contents that make up a complete copy. Nobody needs to hold an empty body. */
     List<ContentId> contents() {
-        ContentId index = TreeId.parse(tree).orElseThrow().index();
-        ContentId bodyId = ContentId.of(body);
+        ContentId index = ContentId.indexOfTree(tree).orElseThrow();
+        ContentId bodyId = ContentId.parse(body);
         return bodyId.sizeBytes() == 0 ? List.of(index) : List.of(index, bodyId);
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.limit.Rate;
@@ -8,7 +9,6 @@ import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Signatures;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
@@ -36,7 +36,7 @@ class WriteRules {
     }
 
     void countRequest(PeerInfo signer) {
-        limits.take(Rate.PUBLISHES_PER_PEER, signer.name().key());
+        limits.take(Rate.PUBLISHES_PER_PEER, signer.name().lowerCase());
     }
 
     void requireSigned(Author author, ArtifactId id, VersionDocument version) {
@@ -54,7 +54,7 @@ class WriteRules {
     void requireSigned(PeerInfo owner, ArtifactId id, WritersDocument list) {
         byte[] payload = SignedPayloads.ofWriters(cluster.trackerId(), id, list);
         if (!owner.hasSigned(payload, list.signature()))
-            throw badSignature("list of writers", owner.name().text());
+            throw badSignature("list of writers", owner.name().value());
     }
 
     void requireSigned(PeerName owner, SuccessionDocument succession) {
@@ -63,7 +63,7 @@ class WriteRules {
             throw badSignature("succession", "newKey");
         String former = succession.formerSignature();
         if (former != null && !Signatures.isValid(succession.formerKey(), payload, former))
-            throw badSignature("succession", owner.text());
+            throw badSignature("succession", owner.value());
     }
 
     /** Agents choose the key to verify a record with by this attribute, and would refuse a record that has it wrong. */

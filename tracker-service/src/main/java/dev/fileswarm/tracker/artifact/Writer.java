@@ -22,7 +22,7 @@ record Writer(
 
     /** The key counts too, so that whoever takes a writer's name next inherits nothing. */
     boolean admits(PeerInfo peer) {
-        return name.equalsIgnoreCase(peer.name().text()) && admitsKey(peer.key());
+        return name.equalsIgnoreCase(peer.name().value()) && admitsKey(peer.key());
     }
 
     boolean admitsKey(String proved) {

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.artifact;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Cluster;
 import dev.fileswarm.tracker.peer.KeyChanges;
 import dev.fileswarm.tracker.peer.PeerEvent;
@@ -9,7 +10,6 @@ import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Signatures;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.util.List;
@@ -64,12 +64,12 @@ class WriterKeys implements StoreIndexes {
                     ErrorCode.BAD_SIGNATURE,
                     "The proof is not signed by the writer key. Check that the payload names this cluster and your own key.");
         }
-        Upsert.run(() -> mongo.save(new Proved(member.name().key(), member.key(), proof.key())));
+        Upsert.run(() -> mongo.save(new Proved(member.name().lowerCase(), member.key(), proof.key())));
     }
 
     /** The member's writer key, in base64url. A banned or replaced key proves nothing. */
     Optional<String> provedBy(PeerInfo member) {
-        return Optional.ofNullable(mongo.findById(member.name().key(), Proved.class))
+        return Optional.ofNullable(mongo.findById(member.name().lowerCase(), Proved.class))
                 .filter(proved -> proved.memberKey().equals(member.key()))
                 .map(Proved::writerKey)
                 .filter(key -> !keyChanges.isBanned(key));
@@ -77,16 +77,16 @@ class WriterKeys implements StoreIndexes {
 
     /** The members that have proved the same key as this one; none if it has proved no key. */
     List<PeerName> sharingKeyWith(PeerName member) {
-        Proved own = mongo.findById(member.key(), Proved.class);
+        Proved own = mongo.findById(member.lowerCase(), Proved.class);
         if (own == null) return List.of();
         return mongo.find(Query.query(where("writerKey").is(own.writerKey())), Proved.class).stream()
-                .map(proved -> PeerName.of(proved.id()))
+                .map(proved -> new PeerName(proved.id()))
                 .toList();
     }
 
     /** A deregistration signs the member out too. */
     @EventListener
     void on(PeerEvent.SignedOut event) {
-        mongo.remove(Query.query(where("_id").is(event.name().key())), Proved.class);
+        mongo.remove(Query.query(where("_id").is(event.name().lowerCase())), Proved.class);
     }
 }

@@ -1,12 +1,12 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ class Writers {
             }
             boolean isNew = stored == null || !stored.belongsTo(owner);
             limits.require(
-                    Quota.ARTIFACTS_PER_PEER, id.owner().key(), isNew ? 1 : 0, () -> store.countOf(list.member()));
+                    Quota.ARTIFACTS_PER_PEER, id.owner().lowerCase(), isNew ? 1 : 0, () -> store.countOf(list.member()));
             if (stored == null ? store.insert(list) : store.replace(stored, list)) {
                 audit.writersChanged(id, stored == null || isNew ? List.of() : stored.writers(), list.writers());
                 return list;
@@ -63,7 +63,7 @@ class Writers {
         while (true) {
             WritersDocument list = find(owner, id).orElseThrow(() -> NotFound.writer(id, writer));
             List<String> keys = list.writers().stream()
-                    .filter(entry -> entry.name().equalsIgnoreCase(writer.text()))
+                    .filter(entry -> entry.name().equalsIgnoreCase(writer.value()))
                     .map(Writer::key)
                     .toList();
             if (keys.isEmpty()) throw NotFound.writer(id, writer);

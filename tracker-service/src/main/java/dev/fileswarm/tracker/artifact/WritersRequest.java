@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -42,7 +42,7 @@ record WritersRequest(
         Writer toWriter() {
             if ((lastNumber == null) != (lastCounter == null))
                 throw ProblemException.invalid("writers", "must have both lastNumber and lastCounter, or neither");
-            return new Writer(PeerName.of(name).text(), key, lastNumber, lastCounter);
+            return new Writer(new PeerName(name).value(), key, lastNumber, lastCounter);
         }
     }
 

@@ -32,7 +32,7 @@ record WritersView(
         List<String> disabledKeys) {
     static WritersView of(PeerInfo owner, ArtifactId id, WritersDocument list) {
         return new WritersView(
-                owner.name().text(),
+                owner.name().value(),
                 list.signerKey(owner),
                 id.name(),
                 list.counter(),

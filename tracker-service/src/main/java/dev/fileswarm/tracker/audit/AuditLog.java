@@ -2,12 +2,12 @@ package dev.fileswarm.tracker.audit;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.security.SecureRandom;
@@ -69,7 +69,7 @@ public class AuditLog implements StoreIndexes {
     /** Records a change that the current request has made. The texts must hold no secret. */
     public void record(AuditAction action, String subject, @Nullable String detail) {
         Caller caller = origin.caller();
-        String actor = caller.peer().map(PeerName::text).orElse(caller.operator() ? OPERATOR : "(tracker)");
+        String actor = caller.peer().map(PeerName::value).orElse(caller.operator() ? OPERATOR : "(tracker)");
         recordAs(actor, action, subject, detail);
     }
 
@@ -111,7 +111,7 @@ public class AuditLog implements StoreIndexes {
         Query query = newestFirst(criteria);
         if (action != null) query.addCriteria(where("action").is(action.text()));
         if (name != null) {
-            String pattern = "^" + name.key().replace(".", "\\.") + "($|[/ ])";
+            String pattern = "^" + name.lowerCase().replace(".", "\\.") + "($|[/ ])";
             query.addCriteria(new Criteria()
                     .orOperator(
                             where("actor").regex(pattern, "i"), where("subject").regex(pattern, "i")));

@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.content;
 
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.ContentId;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import io.swagger.v3.oas.annotations.Operation;

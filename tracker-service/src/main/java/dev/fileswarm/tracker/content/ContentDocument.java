@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.content;
 
-import dev.fileswarm.tracker.shared.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
@@ -14,6 +14,6 @@ import org.springframework.data.mongodb.core.mapping.Document;
 @Document(ContentStore.CONTENTS)
 record ContentDocument(@Id String id, long touched) {
     ContentId contentId() {
-        return ContentId.of(id);
+        return ContentId.parse(id);
     }
 }

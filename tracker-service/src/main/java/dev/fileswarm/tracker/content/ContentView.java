@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.content;
 
-import dev.fileswarm.tracker.shared.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 
@@ -42,10 +42,10 @@ record ContentView(
         int completeHolders) {
     static ContentView of(ContentId id, List<String> names, long offers, HolderCounts.Count count) {
         return new ContentView(
-                id.text(),
+                id.toString(),
                 id.sizeBytes(),
                 id.chunkCount(),
-                id.chunkBytes(),
+                id.layout().maxChunkLength(),
                 names,
                 offers,
                 count.holders(),

@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.content;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caches;
-import dev.fileswarm.tracker.shared.ContentId;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.store.SweepPace;
@@ -85,8 +85,8 @@ public class Contents {
     }
 
     public boolean exists(ContentId id) {
-        return !offers.offered(List.of(id.text())).isEmpty()
-                || !held(List.of(id.text())).isEmpty();
+        return !offers.offered(List.of(id.toString())).isEmpty()
+                || !held(List.of(id.toString())).isEmpty();
     }
 
     public static ProblemException notFound(ContentId id) {
@@ -149,6 +149,6 @@ public class Contents {
     }
 
     private static List<String> texts(Collection<ContentId> ids) {
-        return ids.stream().map(ContentId::text).distinct().toList();
+        return ids.stream().map(ContentId::toString).distinct().toList();
     }
 }

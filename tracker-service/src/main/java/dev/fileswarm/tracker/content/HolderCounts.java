@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.content;
 
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.peer.Sight;
-import dev.fileswarm.tracker.shared.ContentId;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;

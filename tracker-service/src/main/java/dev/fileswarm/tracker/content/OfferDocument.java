@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.content;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.List;
 import org.springframework.data.annotation.Id;
@@ -33,12 +33,12 @@ record OfferDocument(
     private static final String SEPARATOR = "\u0001";
 
     static OfferDocument of(Membership owner, ContentId content, FileName name, String sha1, Instant now) {
-        String ownerKey = owner.name().key();
+        String ownerKey = owner.name().lowerCase();
         return new OfferDocument(
                 idOf(name, ownerKey, content),
                 owner.text(),
                 ownerKey,
-                content.text(),
+                content.toString(),
                 name.text(),
                 FileName.words(name.text()),
                 content.sizeBytes(),
@@ -47,11 +47,11 @@ record OfferDocument(
     }
 
     static String idOf(OfferKey key) {
-        return idOf(new FileName(key.name()), key.owner().key(), key.content());
+        return idOf(new FileName(key.name()), key.owner().lowerCase(), key.content());
     }
 
     private static String idOf(FileName name, String ownerKey, ContentId content) {
-        return String.join(SEPARATOR, name.key(), ownerKey, content.text(), name.text());
+        return String.join(SEPARATOR, name.key(), ownerKey, content.toString(), name.text());
     }
 
     /** Of the name that is in an offer's id; empty for what is no such id. */
@@ -64,10 +64,10 @@ record OfferDocument(
     }
 
     PeerName ownerName() {
-        return PeerName.of(owner);
+        return new PeerName(owner);
     }
 
     ContentId contentId() {
-        return ContentId.of(content);
+        return ContentId.parse(content);
     }
 }

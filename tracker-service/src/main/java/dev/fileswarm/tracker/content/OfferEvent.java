@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.content;
 
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 
 /** What happened to a peer's offers, or may have where the store did not answer; published inside the process afterwards. */

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.content;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 
 /**
@@ -20,7 +20,7 @@ record OfferFilter(
     boolean fits(OfferDocument offer) {
         return words.stream().allMatch(offer::hasWordWith)
                 && (name == null || name.equals(offer.name()))
-                && (owner == null || owner.key().equals(offer.owner()))
+                && (owner == null || owner.lowerCase().equals(offer.owner()))
                 && (minSizeBytes == null || minSizeBytes <= offer.sizeBytes())
                 && (maxSizeBytes == null || maxSizeBytes >= offer.sizeBytes());
     }

@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.content;
 
+import dev.fileswarm.protocol.InvalidValue;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.FieldProblem;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.InvalidValue;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -61,9 +61,9 @@ record OfferRequest(
 
     private static ContentId content(String field, String text, List<FieldProblem> problems) {
         try {
-            return ContentId.of(text);
+            return ContentId.parse(text);
         } catch (InvalidValue e) {
-            problems.add(new FieldProblem(field, e.getMessage()));
+            problems.add(new FieldProblem(field, e.sentence()));
             return null;
         }
     }

@@ -2,8 +2,8 @@ package dev.fileswarm.tracker.content;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.StoreIndexes;
@@ -48,9 +48,9 @@ class OfferStore implements StoreIndexes {
 
     Set<PeerName> ownersAmong(Collection<PeerName> names) {
         Query query =
-                Query.query(where("owner").in(names.stream().map(PeerName::key).toList()));
+                Query.query(where("owner").in(names.stream().map(PeerName::lowerCase).toList()));
         return mongo.findDistinct(query, "owner", OFFERS, String.class).stream()
-                .map(PeerName::of)
+                .map(PeerName::new)
                 .collect(Collectors.toSet());
     }
 
@@ -90,7 +90,7 @@ class OfferStore implements StoreIndexes {
         else if (!words.isEmpty()) query.addCriteria(new Criteria().andOperator(words));
         if (filter.name() != null) query.addCriteria(where("name").is(filter.name()));
         if (filter.owner() != null)
-            query.addCriteria(where("owner").is(filter.owner().key()));
+            query.addCriteria(where("owner").is(filter.owner().lowerCase()));
         if (filter.minSizeBytes() != null || filter.maxSizeBytes() != null) query.addCriteria(size(filter));
         return query;
     }
@@ -103,16 +103,16 @@ class OfferStore implements StoreIndexes {
     }
 
     long count(ContentId content) {
-        return mongo.count(Query.query(where("content").is(content.text())), OfferDocument.class);
+        return mongo.count(Query.query(where("content").is(content.toString())), OfferDocument.class);
     }
 
     long countOf(PeerName owner) {
-        return mongo.count(Query.query(where("owner").is(owner.key())), OfferDocument.class);
+        return mongo.count(Query.query(where("owner").is(owner.lowerCase())), OfferDocument.class);
     }
 
     /** The names of some offers of the content, those that were made first. */
     List<String> names(ContentId content, int count) {
-        Query query = Query.query(where("content").is(content.text()))
+        Query query = Query.query(where("content").is(content.toString()))
                 .with(Sort.by("offeredAt"))
                 .limit(count);
         return mongo.find(query, OfferDocument.class).stream()
@@ -128,7 +128,7 @@ class OfferStore implements StoreIndexes {
 
     /** {@code name} may be null: all of the owner's names for the content. */
     List<OfferDocument> find(PeerName owner, ContentId content, String name) {
-        Criteria criteria = where("owner").is(owner.key()).and("content").is(content.text());
+        Criteria criteria = where("owner").is(owner.lowerCase()).and("content").is(content.toString());
         if (name != null) criteria.and("name").is(name);
         return mongo.find(Query.query(criteria), OfferDocument.class);
     }

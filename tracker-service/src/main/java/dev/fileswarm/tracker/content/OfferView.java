@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.content;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.peer.PeerAddress;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.ContentId;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
@@ -46,11 +46,11 @@ public record OfferView(
         ContentId content = offer.contentId();
         return new OfferView(
                 offer.name(),
-                owner.name().text(),
+                owner.name().value(),
                 offer.content(),
                 content.sizeBytes(),
                 content.chunkCount(),
-                content.chunkBytes(),
+                content.layout().maxChunkLength(),
                 offer.sha1(),
                 owner.online(),
                 offer.offeredAt(),

@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.content;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.peer.Membership;
@@ -10,8 +12,6 @@ import dev.fileswarm.tracker.peer.TableVersion;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -89,7 +89,7 @@ class Offers implements QuotaUsage {
         List<OfferDocument> missing = wanted.values().stream()
                 .filter(offer -> !present.containsKey(offer.id()))
                 .toList();
-        limits.require(Quota.OFFERS_PER_PEER, owner.key(), missing.size(), () -> offers.countOf(owner));
+        limits.require(Quota.OFFERS_PER_PEER, owner.lowerCase(), missing.size(), () -> offers.countOf(owner));
         missing.forEach(offer -> made.put(offer.id(), offer));
         if (!missing.isEmpty()) made.keySet().removeAll(offers.insertMissing(missing));
         for (OfferDocument left : present.values()) {

@@ -1,8 +1,9 @@
 package dev.fileswarm.tracker.contract;
 
-import dev.fileswarm.tracker.shared.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.tracker.shared.Cursor;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.models.media.JsonSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import java.math.BigDecimal;
@@ -38,7 +39,7 @@ final class ValueSchemas {
     private ValueSchemas() {}
 
     static void peerName(Schema<?> schema) {
-        require(schema, PeerName.FORM.pattern());
+        require(schema, PeerName.FORM);
         forbid(
                 schema,
                 PeerName.RESERVED.stream()
@@ -71,13 +72,13 @@ final class ValueSchemas {
     /** A list of {@code OWNER/NAME}. */
     static void watchlist(Schema<?> schema) {
         schema.setMaxItems(MAX_WATCHED);
-        require(schema.getItems(), PeerName.FORM.pattern() + "/[^/:\\\\*?%;" + CONTROLS + "]{1,255}");
+        require(schema.getItems(), PeerName.FORM + "/[^/:\\\\*?%;" + CONTROLS + "]{1,255}");
         forbid(schema.getItems(), "/[.\\p{Z}]|\\p{Z}$");
     }
 
     /** A tag must not look like a version number. */
     static void tagName(Schema<?> schema) {
-        require(schema, "[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+        require(schema, Reference.Tag.FORM);
         forbid(schema, "^v[0-9]+$");
     }
 

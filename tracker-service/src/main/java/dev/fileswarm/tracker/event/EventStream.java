@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.CallerSession;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.content.OfferView;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.List;
 
@@ -18,7 +18,7 @@ final class EventViews {
 
     record RemovedOffer(String content, String name, String owner) {
         static RemovedOffer of(ContentId content, String name, PeerName owner) {
-            return new RemovedOffer(content.text(), name, owner.text());
+            return new RemovedOffer(content.toString(), name, owner.value());
         }
     }
 

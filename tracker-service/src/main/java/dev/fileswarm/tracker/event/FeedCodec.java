@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Date;
 import java.util.List;
 import org.bson.Document;
@@ -35,10 +35,10 @@ final class FeedCodec {
                         .append("message", mail.messageId())
                         .append(
                                 NAMES,
-                                mail.receivers().stream().map(PeerName::text).toList());
+                                mail.receivers().stream().map(PeerName::value).toList());
             case FeedEvent.Introduction introduction ->
                 document("introduction", introduction.to())
-                        .append(OTHER, introduction.from().text());
+                        .append(OTHER, introduction.from().value());
             // Stored as mail without receivers. For an unknown kind, an earlier tracker
             // of the same store would make all its clients resynchronize.
             case FeedEvent.DialBack request ->
@@ -47,16 +47,16 @@ final class FeedCodec {
                         .append(NAMES, List.of())
                         .append(
                                 DIALERS,
-                                request.dialers().stream().map(PeerName::text).toList());
+                                request.dialers().stream().map(PeerName::value).toList());
             case FeedEvent.Sight sight ->
-                document("sight", sight.name()).append(OTHER, sight.reader().text());
+                document("sight", sight.name()).append(OTHER, sight.reader().value());
             case FeedEvent.SignedOut out -> document("signed-out", out.name()).append("session", out.session());
             case FeedEvent.Assigned assigned ->
                 new Document(KIND, "assigned")
                         .append(TAG, assigned.tag().key())
                         .append(
                                 NAMES,
-                                assigned.only().stream().map(PeerName::text).toList());
+                                assigned.only().stream().map(PeerName::value).toList());
             case FeedEvent.Progressed progressed ->
                 new Document(KIND, "progressed").append(TAG, progressed.tag().key());
             case FeedEvent.Readers readers ->
@@ -72,7 +72,7 @@ final class FeedCodec {
             return new FeedEvent.DialBack(
                     name(event),
                     event.getList(DIALERS, String.class).stream()
-                            .map(PeerName::of)
+                            .map(PeerName::new)
                             .toList());
         }
         return switch (event.getString(KIND)) {
@@ -88,7 +88,7 @@ final class FeedCodec {
                 new FeedEvent.Mail(
                         event.getString("message"),
                         event.getList(NAMES, String.class).stream()
-                                .map(PeerName::of)
+                                .map(PeerName::new)
                                 .toList());
             case "introduction" -> new FeedEvent.Introduction(name(event), other(event));
             case "sight" -> new FeedEvent.Sight(name(event), other(event));
@@ -97,7 +97,7 @@ final class FeedCodec {
                 new FeedEvent.Assigned(
                         TagId.parse(event.getString(TAG)),
                         event.getList(NAMES, String.class, List.of()).stream()
-                                .map(PeerName::of)
+                                .map(PeerName::new)
                                 .toList());
             case "progressed" -> new FeedEvent.Progressed(TagId.parse(event.getString(TAG)));
             case "readers" -> new FeedEvent.Readers(new ArtifactId(name(event), event.getString(OTHER)));
@@ -106,25 +106,25 @@ final class FeedCodec {
     }
 
     private static Document document(String kind, PeerName name) {
-        return new Document(KIND, kind).append(NAME, name.text());
+        return new Document(KIND, kind).append(NAME, name.value());
     }
 
     private static Document encode(OfferKey key) {
-        return new Document("owner", key.owner().text())
-                .append("content", key.content().text())
+        return new Document("owner", key.owner().value())
+                .append("content", key.content().toString())
                 .append("file", key.name());
     }
 
     private static OfferKey decodeKey(Document key) {
         return new OfferKey(
-                PeerName.of(key.getString("owner")), ContentId.of(key.getString("content")), key.getString("file"));
+                new PeerName(key.getString("owner")), ContentId.parse(key.getString("content")), key.getString("file"));
     }
 
     private static PeerName name(Document event) {
-        return PeerName.of(event.getString(NAME));
+        return new PeerName(event.getString(NAME));
     }
 
     private static PeerName other(Document event) {
-        return PeerName.of(event.getString(OTHER));
+        return new PeerName(event.getString(OTHER));
     }
 }

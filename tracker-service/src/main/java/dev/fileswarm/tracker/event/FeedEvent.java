@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.content.OfferKey;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.ReadAccess;
@@ -15,7 +16,6 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.rollout.AssignmentView;
 import dev.fileswarm.tracker.rollout.RolloutLookup;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -260,7 +260,7 @@ class Renderer {
         }
 
         private String offline(PeerName name, Instant lastSeenAt, String cursor) {
-            return events.event("peer-offline", cursor, new EventViews.PeerOffline(name.text(), lastSeenAt));
+            return events.event("peer-offline", cursor, new EventViews.PeerOffline(name.value(), lastSeenAt));
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.CallerSession;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

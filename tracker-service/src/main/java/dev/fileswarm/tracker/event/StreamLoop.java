@@ -131,7 +131,7 @@ final class StreamLoop {
                 write(events.event(
                         "archives",
                         null,
-                        new EventViews.Archives(artifact.owner().text(), artifact.name())));
+                        new EventViews.Archives(artifact.owner().value(), artifact.name())));
                 out.flush();
             }
         } catch (RuntimeException storeIsAway) {

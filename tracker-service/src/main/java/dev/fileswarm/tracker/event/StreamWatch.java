@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.rollout.ArchiveView;
 import dev.fileswarm.tracker.rollout.RolloutLookup;
 import dev.fileswarm.tracker.rollout.RolloutView;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

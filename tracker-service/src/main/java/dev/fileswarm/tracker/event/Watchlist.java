@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.event;
 
+import dev.fileswarm.protocol.InvalidValue;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.InvalidValue;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,7 +31,7 @@ record Watchlist(Set<ArtifactId> artifacts) {
     private static ArtifactId parseArtifact(String value) {
         String[] parts = value.split("/", 2);
         try {
-            if (parts.length == 2) return new ArtifactId(PeerName.of(parts[0]), parts[1]);
+            if (parts.length == 2) return new ArtifactId(new PeerName(parts[0]), parts[1]);
         } catch (InvalidValue | ProblemException invalidPart) {
             // Refused below, under the parameter's name.
         }

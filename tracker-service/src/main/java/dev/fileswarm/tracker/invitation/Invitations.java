@@ -2,20 +2,19 @@ package dev.fileswarm.tracker.invitation;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.Sha256;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -188,6 +187,6 @@ public class Invitations implements StoreIndexes {
 
     /** A secret has at least 120 random bits, so it needs no salt or slow hash. */
     private static String hash(String secret) {
-        return HexFormat.of().formatHex(Sha256.of(secret));
+        return Digest.sha256(secret).toString();
     }
 }

@@ -5,9 +5,9 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 import com.mongodb.client.model.Accumulators;
 import com.mongodb.client.model.Aggregates;
 import com.mongodb.client.model.Filters;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerMemory;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.util.Collection;
@@ -46,7 +46,7 @@ class InboxStore implements StoreIndexes {
         try {
             BulkInsert.missingEntities(mongo, MESSAGES, messages);
         } finally {
-            messages.forEach(message -> memory.changed(PeerName.of(message.receiver())));
+            messages.forEach(message -> memory.changed(new PeerName(message.receiver())));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.message;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
@@ -7,7 +8,6 @@ import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -137,9 +137,9 @@ class MessageController {
     @ApiResponse(responseCode = "200", description = "A message with this id was already stored.")
     @PostMapping("/messages")
     ResponseEntity<SentView> send(@Valid @RequestBody MessageRequest request, Caller caller) {
-        PeerName to = PeerName.of(request.to());
+        PeerName to = new PeerName(request.to());
         Outbox.Sent sent = messages.send(caller, to, new MessageText(request.text()), request.id());
-        return answer(sent, new SentView(sent.id(), to.text(), sent.sentAt()));
+        return answer(sent, new SentView(sent.id(), to.value(), sent.sentAt()));
     }
 
     @Operation(

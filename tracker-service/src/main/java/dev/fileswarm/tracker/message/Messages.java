@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.message;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
 import dev.fileswarm.tracker.peer.Blocks;
@@ -10,7 +11,6 @@ import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +50,8 @@ class Messages {
         PeerInfo me = peers.member(caller);
         if (me.name().equals(to))
             throw new ProblemException(ErrorCode.YOURSELF, "You cannot send a message to yourself.");
-        limits.take(Rate.MESSAGES_PER_SENDER, me.name().key());
-        String meaning = to.key() + "\n" + text.text();
+        limits.take(Rate.MESSAGES_PER_SENDER, me.name().lowerCase());
+        String meaning = to.lowerCase() + "\n" + text.text();
         return outbox.send(
                 me,
                 id,
@@ -63,7 +63,7 @@ class Messages {
     /** To everybody online who has not blocked the sender. {@code id} may be null. */
     Outbox.Sent broadcast(Caller caller, MessageText text, String id) {
         PeerInfo me = peers.member(caller);
-        limits.take(Rate.BROADCASTS_PER_SENDER, me.name().key());
+        limits.take(Rate.BROADCASTS_PER_SENDER, me.name().lowerCase());
         Sight sight = blocks.sightOf(me.name());
         String meaning = "\n" + text.text();
         return outbox.send(me, id, meaning, () -> {}, letter -> {
@@ -114,8 +114,8 @@ class Messages {
         return new MessageDocument(
                 MessageDocument.idOf(member, letter.messageId()),
                 member,
-                to.name().key(),
-                from.name().text(),
+                to.name().lowerCase(),
+                from.name().value(),
                 text.text(),
                 letter.sentAt(),
                 broadcast);

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.message;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 
 /** The same message came into these inboxes; published inside the process, after it was stored. */

@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.message;
 
+import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.Sha256;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Base64;
@@ -68,7 +68,7 @@ class Outbox {
     }
 
     private static String digest(String meaning) {
-        byte[] hash = Sha256.of(meaning);
+        byte[] hash = Digest.sha256(meaning).toBytes();
         return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
     }
 }

@@ -2,7 +2,7 @@ package dev.fileswarm.tracker.message;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.store.Upsert;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -34,7 +34,7 @@ class SenderOrder {
 
     /** Such as {@code 1790000000000-4f0c93d1a2}. */
     String next(PeerName sender) {
-        Query its = Query.query(where("_id").is(sender.key()));
+        Query its = Query.query(where("_id").is(sender.lowerCase()));
         Document known = mongo.findOne(its, Document.class, SENDERS);
         long last = known == null ? 0 : known.get(LAST, Number.class).longValue();
         long stamp = Math.max(clock.millis(), last + 1);

@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.mirror;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.content.HolderCounts;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
@@ -11,10 +13,8 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.ContentId;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -92,7 +92,7 @@ class MirrorRecordController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void publish(@Valid @RequestBody MirrorRecordsRequest request, Caller caller) {
         PeerInfo peer = peers.keyHolder(caller);
-        limits.take(Rate.PUBLISHES_PER_PEER, "mirror " + peer.name().key());
+        limits.take(Rate.PUBLISHES_PER_PEER, "mirror " + peer.name().lowerCase());
         request.requireValidFor(peer);
         Membership mirror = Membership.of(peer);
         boolean hasStored = false;
@@ -131,12 +131,12 @@ class MirrorRecordController {
         if (!kind.equals(MirrorRecordsRequest.FILE)) return page.map(record -> view(record, HolderCounts.Count.NONE));
         Map<ContentId, HolderCounts.Count> counts = holders.online(
                 page.items().stream()
-                        .map(record -> ContentId.of(record.value()))
+                        .map(record -> ContentId.parse(record.value()))
                         .distinct()
                         .toList(),
                 blocks.sightOf(caller));
         return page.map(
-                record -> view(record, counts.getOrDefault(ContentId.of(record.value()), HolderCounts.Count.NONE)));
+                record -> view(record, counts.getOrDefault(ContentId.parse(record.value()), HolderCounts.Count.NONE)));
     }
 
     private static View view(MirrorRecordStore.Stored record, HolderCounts.Count count) {

@@ -2,12 +2,12 @@ package dev.fileswarm.tracker.mirror;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.NameRole;
 import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.util.List;
@@ -73,7 +73,7 @@ class MirrorRecordStore implements StoreIndexes, NameRole {
         Stored record = new Stored(
                 idOf(item.kind(), item.repository(), item.name(), mirror.name()),
                 mirror.text(),
-                mirror.name().key(),
+                mirror.name().lowerCase(),
                 item.kind(),
                 item.repository(),
                 item.name(),
@@ -115,7 +115,7 @@ class MirrorRecordStore implements StoreIndexes, NameRole {
                 .lt(prefix + "!");
         if (filter.name() != null) criteria = criteria.and("name").is(filter.name());
         if (filter.mirror() != null)
-            criteria = criteria.and("mirror").is(filter.mirror().key());
+            criteria = criteria.and("mirror").is(filter.mirror().lowerCase());
         return mongo.find(Query.query(criteria).with(Sort.by("_id")).limit(limit), Stored.class);
     }
 
@@ -131,7 +131,7 @@ class MirrorRecordStore implements StoreIndexes, NameRole {
     }
 
     private static String idOf(String kind, String repository, String name, PeerName mirror) {
-        return String.join(" ", kind, repository, name, mirror.key());
+        return String.join(" ", kind, repository, name, mirror.lowerCase());
     }
 
     @EventListener

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.mirror;
 
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.ContentId;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -69,7 +69,7 @@ record MirrorRecordsRequest(
             } else if (item.value().length() > MAX_VALUE) {
                 throw ProblemException.invalid(field + ".value", "must have at most " + MAX_VALUE + " characters");
             }
-            if (item.kind().equals(FILE)) ContentId.of(item.value());
+            if (item.kind().equals(FILE)) ContentId.parse(item.value());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.invitation.Invitation;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
@@ -7,7 +8,6 @@ import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.FieldProblem;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +47,7 @@ class Accounts {
     record Registered(boolean created, SessionView session) {}
 
     Registered register(RegisterRequest request, CallerHost host, Caller caller) {
-        PeerName name = PeerName.of(request.name());
+        PeerName name = new PeerName(request.name());
         count(name, host);
         try {
             return request.key() == null
@@ -59,7 +59,7 @@ class Accounts {
     }
 
     SessionView signIn(SignInRequest request, CallerHost host) {
-        PeerName name = PeerName.of(request.name());
+        PeerName name = new PeerName(request.name());
         count(name, host);
         PeerDocument peer = peers.find(name).orElseGet(() -> {
             bans.refuse(name, null); // a ban outlives the name
@@ -74,7 +74,7 @@ class Accounts {
 
     private void count(PeerName name, CallerHost host) {
         limits.take(Rate.SIGN_INS_PER_ADDRESS, host.network());
-        limits.take(Rate.SIGN_INS_PER_NAME, host.network() + " " + name.key());
+        limits.take(Rate.SIGN_INS_PER_NAME, host.network() + " " + name.lowerCase());
     }
 
     private Registered registerKeyless(RegisterRequest request, PeerName name, CallerHost host, Caller caller) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.invitation.Invitation;
@@ -9,7 +10,6 @@ import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
@@ -128,7 +128,7 @@ class Admission {
         } catch (DuplicateKeyException e) {
             return Optional.empty();
         }
-        audit.recordAs(name.text(), AuditAction.JOIN, name.text(), auditDetail);
+        audit.recordAs(name.value(), AuditAction.JOIN, name.value(), auditDetail);
         presence.tell(new PeerEvent.Registered(name));
         return Optional.of(member);
     }

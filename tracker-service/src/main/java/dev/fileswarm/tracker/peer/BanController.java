@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.problem.ErrorCode;
@@ -7,7 +8,6 @@ import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -64,7 +64,7 @@ class BanController {
     void ban(@PathVariable PeerName name, Caller caller) {
         Peers.requireOperator(caller);
         bans.ban(name);
-        audit.record(AuditAction.BAN, name.text(), null);
+        audit.record(AuditAction.BAN, name.value(), null);
     }
 
     @Operation(
@@ -77,6 +77,6 @@ class BanController {
     void lift(@PathVariable PeerName name, Caller caller) {
         Peers.requireOperator(caller);
         bans.lift(name);
-        audit.record(AuditAction.UNBAN, name.text(), null);
+        audit.record(AuditAction.UNBAN, name.value(), null);
     }
 }

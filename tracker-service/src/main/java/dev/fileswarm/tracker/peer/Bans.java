@@ -2,12 +2,12 @@ package dev.fileswarm.tracker.peer;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
-import dev.fileswarm.tracker.shared.Sha256;
 import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
@@ -65,13 +65,13 @@ class Bans implements StoreIndexes {
      * releases can read it.
      */
     void retire(PeerName name, byte[] key) {
-        String placeholder = RETIRED + "-" + HexFormat.of().formatHex(Sha256.of(Text.of(key)), 0, PLACEHOLDER_BYTES);
+        String placeholder = RETIRED + "-" + HexFormat.of().formatHex(Digest.sha256(Text.of(key)).toBytes(), 0, PLACEHOLDER_BYTES);
         Upsert.run(() -> mongo.save(new BanDocument(placeholder, key, clock.instant(), true)));
         endSessions(name);
         banOthers(name, key);
         mongo.remove(
                 Query.query(where("_id")
-                        .is(name.key())
+                        .is(name.lowerCase())
                         .and("key")
                         .is(key)
                         .and(RETIRED)
@@ -90,11 +90,11 @@ class Bans implements StoreIndexes {
     private void banOne(PeerName name, byte[] key) {
         // A member that has taken a placeholder for its name must not displace the retired key.
         boolean isPlaceholder = mongo.exists(
-                Query.query(where("_id").is(name.key()).and(RETIRED).is(true)), BanDocument.class);
+                Query.query(where("_id").is(name.lowerCase()).and(RETIRED).is(true)), BanDocument.class);
         Update ban = new Update().set("bannedAt", clock.instant());
         // A ban that is repeated after the name was removed still is one of its key.
         if (key != null && !isPlaceholder) ban.set("key", key);
-        Upsert.run(() -> mongo.upsert(Query.query(where("_id").is(name.key())), ban, BanDocument.class));
+        Upsert.run(() -> mongo.upsert(Query.query(where("_id").is(name.lowerCase())), ban, BanDocument.class));
         endSessions(name);
     }
 
@@ -107,13 +107,13 @@ class Bans implements StoreIndexes {
 
     /** Of the name, and of all other names that were banned with its key. */
     void lift(PeerName name) {
-        BanDocument ban = mongo.findById(name.key(), BanDocument.class);
+        BanDocument ban = mongo.findById(name.lowerCase(), BanDocument.class);
         if (ban != null && ban.retired() != null)
             throw new ProblemException(
                     ErrorCode.NOT_ALLOWED, "This key has been replaced, and stays banned. Use a new key.");
         if (ban != null && ban.key() != null)
             mongo.remove(Query.query(where("key").is(ban.key()).and(RETIRED).exists(false)), BanDocument.class);
-        mongo.remove(Query.query(where("_id").is(name.key())), BanDocument.class);
+        mongo.remove(Query.query(where("_id").is(name.lowerCase())), BanDocument.class);
         version.change(); // also where there is none: it may be lifted once more because this failed the first time
     }
 
@@ -134,7 +134,7 @@ class Bans implements StoreIndexes {
     /** @param key null for a name without one */
     void refuse(PeerName name, byte[] key) {
         // Two questions: FerretDB answers "one or the other" by a look at every ban.
-        if (mongo.exists(Query.query(where("_id").is(name.key())), BanDocument.class) || key != null && covers(key))
+        if (mongo.exists(Query.query(where("_id").is(name.lowerCase())), BanDocument.class) || key != null && covers(key))
             throw new ProblemException(
                     ErrorCode.BANNED, "The operator of this tracker has banned '" + name + "' or its key.");
     }

@@ -25,10 +25,10 @@ record BlockDocument(
     static BlockDocument of(PeerInfo blocker, PeerInfo blocked, Instant now) {
         String member = Membership.of(blocker).text();
         return new BlockDocument(
-                idOf(member, blocked.name().key()),
+                idOf(member, blocked.name().lowerCase()),
                 member,
-                blocked.name().key(),
-                blocked.name().text(),
+                blocked.name().lowerCase(),
+                blocked.name().value(),
                 blocked.key(),
                 Membership.of(blocked).text(),
                 now);

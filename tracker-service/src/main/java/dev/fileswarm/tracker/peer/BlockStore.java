@@ -3,7 +3,7 @@ package dev.fileswarm.tracker.peer;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.client.model.Filters;
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
@@ -47,11 +47,11 @@ class BlockStore implements StoreIndexes {
     /** Throws {@link org.springframework.dao.DuplicateKeyException} when the name is blocked already. */
     void insert(BlockDocument block) {
         BulkInsert.one(mongo, block);
-        memory.changed(PeerName.of(block.blocked()));
+        memory.changed(new PeerName(block.blocked()));
     }
 
     Optional<BlockDocument> find(String blocker, PeerName blocked) {
-        return Optional.ofNullable(mongo.findById(BlockDocument.idOf(blocker, blocked.key()), BlockDocument.class));
+        return Optional.ofNullable(mongo.findById(BlockDocument.idOf(blocker, blocked.lowerCase()), BlockDocument.class));
     }
 
     /** Puts a block in the place of one that covers nobody any more; true for exactly one of several callers. */
@@ -64,7 +64,7 @@ class BlockStore implements StoreIndexes {
         if (block.key() == null) update.unset("key");
         else update.set("key", block.key());
         boolean replaced = mongo.updateFirst(same, update, BlockDocument.class).getMatchedCount() > 0;
-        memory.changed(PeerName.of(block.blocked()));
+        memory.changed(new PeerName(block.blocked()));
         return replaced;
     }
 
@@ -90,12 +90,12 @@ class BlockStore implements StoreIndexes {
     }
 
     private List<List<BlockDocument>> againstEach(List<PeerName> blocked) {
-        Set<String> names = blocked.stream().map(PeerName::key).collect(Collectors.toSet());
+        Set<String> names = blocked.stream().map(PeerName::lowerCase).collect(Collectors.toSet());
         Map<String, List<BlockDocument>> found =
                 Plain.find(mongo, BlockDocument.class, Filters.in("blocked", names)).stream()
                         .collect(Collectors.groupingBy(BlockDocument::blocked));
         return blocked.stream()
-                .map(name -> found.getOrDefault(name.key(), List.of()))
+                .map(name -> found.getOrDefault(name.lowerCase(), List.of()))
                 .toList();
     }
 
@@ -104,7 +104,7 @@ class BlockStore implements StoreIndexes {
     }
 
     boolean remove(String blocker, PeerName blocked) {
-        Query query = Query.query(where("_id").is(BlockDocument.idOf(blocker, blocked.key())));
+        Query query = Query.query(where("_id").is(BlockDocument.idOf(blocker, blocked.lowerCase())));
         boolean removed = mongo.remove(query, BlockDocument.class).getDeletedCount() > 0;
         memory.changed(blocked);
         return removed;
@@ -117,7 +117,7 @@ class BlockStore implements StoreIndexes {
     /** Those that end with that membership of the blocked name. */
     void removeKeylessAgainst(Membership blocked) {
         Criteria against =
-                where("blocked").is(blocked.name().key()).and("member").is(blocked.text());
+                where("blocked").is(blocked.name().lowerCase()).and("member").is(blocked.text());
         mongo.remove(Query.query(against.and("key").exists(false)), BlockDocument.class);
     }
 

@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
@@ -72,13 +72,13 @@ public class Blocks {
                 .collect(Collectors.toMap(peer -> Membership.of(peer).text(), PeerInfo::name));
         if (names.isEmpty()) return Map.of();
         List<BlockDocument> found = blocks.by(names.keySet()).stream()
-                .filter(block -> reader.test(PeerName.of(block.blocked())))
+                .filter(block -> reader.test(new PeerName(block.blocked())))
                 .toList();
         Map<PeerName, PeerInfo> readers = peers.findAll(
-                found.stream().map(block -> PeerName.of(block.blocked())).collect(Collectors.toSet()));
+                found.stream().map(block -> new PeerName(block.blocked())).collect(Collectors.toSet()));
         Map<PeerName, Set<PeerName>> hiding = new HashMap<>();
         for (BlockDocument block : found) {
-            PeerInfo blocked = readers.get(PeerName.of(block.blocked()));
+            PeerInfo blocked = readers.get(new PeerName(block.blocked()));
             if (blocked != null && block.covers(blocked))
                 hiding.computeIfAbsent(names.get(block.blocker()), name -> new HashSet<>())
                         .add(blocked.name());

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -60,7 +60,7 @@ class ChallengeController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     ChallengeView challenge(@Valid @RequestBody ChallengeRequest request) {
-        Challenges.Challenge challenge = challenges.issue(request.purpose(), PeerName.of(request.name()));
+        Challenges.Challenge challenge = challenges.issue(request.purpose(), new PeerName(request.name()));
         return new ChallengeView(challenge.nonce(), cluster.trackerId(), challenge.expiresAt(), Features.NAMES);
     }
 }

@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

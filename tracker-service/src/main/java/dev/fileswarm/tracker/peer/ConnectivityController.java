@@ -1,12 +1,12 @@
 package dev.fileswarm.tracker.peer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -86,7 +86,7 @@ class ConnectivityController {
             Caller caller,
             CallerHost host) {
         PeerController.requireOwn(name, caller);
-        limits.take(Rate.STATUS_REPORTS_PER_PEER, name.key());
+        limits.take(Rate.STATUS_REPORTS_PER_PEER, name.lowerCase());
         PeerDocument peer = peers.find(name).orElseThrow(() -> Presence.unknown(name));
         if (!peers.setLocalAddresses(name, localAddresses(request, peer))) throw Presence.unknown(name);
 

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,7 +29,7 @@ public class Credentials {
                 "\n",
                 "fileswarm-credential/1",
                 cluster.trackerId(),
-                name.text(),
+                name.value(),
                 Text.of(key),
                 Long.toString(expiresAt.getEpochSecond()));
         return new Credential(signed(lines), expiresAt);

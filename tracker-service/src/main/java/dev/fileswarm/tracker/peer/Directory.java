@@ -26,6 +26,6 @@ class Directory {
         List<PeerInfo> found = peers.list(filter, after, limit + 1, now).stream()
                 .map(peer -> sight.see(peer.info(now)))
                 .toList();
-        return Page.cut(found, limit, peer -> Cursor.PEERS.behind(peer.name().key()));
+        return Page.cut(found, limit, peer -> Cursor.PEERS.behind(peer.name().lowerCase()));
     }
 }

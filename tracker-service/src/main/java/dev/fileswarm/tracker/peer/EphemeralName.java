@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,8 +19,8 @@ final class EphemeralName {
                         .substring(0, SUFFIX_LENGTH)
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[-_]", "0");
-        if (requested.key().endsWith(suffix)) return requested;
-        String stem = requested.text();
-        return PeerName.of(stem.substring(0, Math.min(stem.length(), MAX_STEM_LENGTH)) + suffix);
+        if (requested.lowerCase().endsWith(suffix)) return requested;
+        String stem = requested.value();
+        return new PeerName(stem.substring(0, Math.min(stem.length(), MAX_STEM_LENGTH)) + suffix);
     }
 }

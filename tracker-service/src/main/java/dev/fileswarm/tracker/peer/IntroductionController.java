@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -65,6 +65,6 @@ class IntroductionController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     IntroductionView introduce(@Valid @RequestBody IntroductionRequest request, Caller caller) {
-        return introductions.introduce(caller, PeerName.of(request.to()));
+        return introductions.introduce(caller, new PeerName(request.to()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.shared.Sha256;
+import dev.fileswarm.protocol.content.Digest;
 import java.util.Arrays;
 
 /**
@@ -29,7 +29,7 @@ public final class JoinSecret {
     /** The invitation's secret for the text of a file. Agents derive the same, so the text needs no check characters. */
     public static String derivedFrom(String text) {
         if (text.equals(withCheck(text.substring(0, RANDOM_CHARACTERS)))) return text;
-        return forInvitation(Text.of(Arrays.copyOf(Sha256.of("fileswarm/1 invitation\n" + text), RANDOM_BYTES)));
+        return forInvitation(Text.of(Arrays.copyOf(Digest.sha256("fileswarm/1 invitation\n" + text).toBytes(), RANDOM_BYTES)));
     }
 
     /** Whether the text has the form of an invitation's secret, which no session's token has. */
@@ -44,6 +44,6 @@ public final class JoinSecret {
     }
 
     static String withCheck(String random) {
-        return random + Text.of(Arrays.copyOf(Sha256.of(random), CHECK_BYTES));
+        return random + Text.of(Arrays.copyOf(Digest.sha256(random).toBytes(), CHECK_BYTES));
     }
 }

@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.invitation.Invitation;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -68,7 +68,7 @@ public class KeyChanges {
                         .withSecret(secret)
                         .filter(invitation -> invitation.state(clock.instant()) == Invitation.State.USABLE)
                         .flatMap(this::memberOf)
-                        .filter(member -> member.name().text().equalsIgnoreCase(name))
+                        .filter(member -> member.name().value().equalsIgnoreCase(name))
                         .isPresent();
     }
 
@@ -103,7 +103,7 @@ public class KeyChanges {
     /** A key never returns, so this condition alone limits an invitation to one use. */
     private Optional<PeerInfo> memberOf(Invitation invitation) {
         return Optional.ofNullable(invitation.terms().replaces())
-                .flatMap(replaced -> peers.find(PeerName.of(replaced.name()))
+                .flatMap(replaced -> peers.find(new PeerName(replaced.name()))
                         .map(peer -> peer.info(clock.instant()))
                         .filter(member -> replaced.key().equals(member.key())));
     }

@@ -1,12 +1,12 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -57,7 +57,7 @@ public class Members {
             return Page.cut(
                     found,
                     limit,
-                    last -> Cursor.MEMBERS.behind(last.peer().name().key()));
+                    last -> Cursor.MEMBERS.behind(last.peer().name().lowerCase()));
         }
     }
 
@@ -68,7 +68,7 @@ public class Members {
     public void addToGroup(PeerName name, String group) {
         PeerDocument peer = stored(name);
         List<String> groups = peer.info(clock.instant()).groups();
-        limits.require(Quota.GROUPS_PER_PEER, name.key(), groups.contains(group) ? 0 : 1, groups::size);
+        limits.require(Quota.GROUPS_PER_PEER, name.lowerCase(), groups.contains(group) ? 0 : 1, groups::size);
         if (peers.addGroup(peer, group)) audit.record(AuditAction.GROUP_ADD, peer.name(), group);
         presence.tell(new PeerEvent.GroupsChanged(name));
     }

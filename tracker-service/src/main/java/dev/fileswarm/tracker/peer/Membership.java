@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -22,7 +22,7 @@ public record Membership(PeerName name, Instant since) {
 
     /** As it is stored: {@code ann@1790000000000}. */
     public String text() {
-        return name.key() + "@" + sinceText();
+        return name.lowerCase() + "@" + sinceText();
     }
 
     /** Its begin in milliseconds, as long for each, so that such texts sort by age. */
@@ -45,6 +45,6 @@ public record Membership(PeerName name, Instant since) {
 
     /** Whose a stored membership is. */
     public static PeerName nameIn(String text) {
-        return PeerName.of(text.substring(0, text.indexOf('@')));
+        return new PeerName(text.substring(0, text.indexOf('@')));
     }
 }

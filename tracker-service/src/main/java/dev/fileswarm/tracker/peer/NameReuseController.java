@@ -52,7 +52,7 @@ class NameReuseController {
         peers.forEachOnline(some -> some.stream()
                 .filter(peer -> peer.serves() && peer.agentVersion() == null && !sight.isHidden(peer))
                 .filter(peer -> peer.registeredAt().isBefore(self.registeredAt()))
-                .forEach(peer -> earlier.add(peer.name().text())));
+                .forEach(peer -> earlier.add(peer.name().value())));
         return new View(true, earlier);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.problem.ErrorCode;
@@ -8,7 +9,6 @@ import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
@@ -228,7 +228,7 @@ class PeerController {
         if (name.equals(principal.getAttribute(TokenIntrospector.LEFT)) && removal.repeat(name)) return;
         if (!caller.operator()) requireOwn(name, caller);
         if (!removal.remove(name)) throw Presence.unknown(name);
-        audit.record(caller.operator() ? AuditAction.REMOVE : AuditAction.LEAVE, name.text(), null);
+        audit.record(caller.operator() ? AuditAction.REMOVE : AuditAction.LEAVE, name.value(), null);
     }
 
     static void requireOwn(PeerName name, Caller caller) {

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -61,8 +61,8 @@ record PeerDocument(
     /** A new member, which is offline until it signs in. */
     static PeerDocument joining(PeerName name, byte[] key, Enrollment enrollment, List<String> groups, Instant now) {
         return new PeerDocument(
-                name.key(),
-                name.text(),
+                name.lowerCase(),
+                name.value(),
                 key,
                 now,
                 now,
@@ -99,7 +99,7 @@ record PeerDocument(
     }
 
     PeerName peerName() {
-        return PeerName.of(name);
+        return new PeerName(name);
     }
 
     /** Where the last request of that kind came from; null when there was none. */

@@ -23,6 +23,6 @@ record PeerFilter(Boolean online, Instant seenSince, Sight sight) {
     }
 
     private static String idIn(String membership) {
-        return Membership.nameIn(membership).key();
+        return Membership.nameIn(membership).lowerCase();
     }
 }

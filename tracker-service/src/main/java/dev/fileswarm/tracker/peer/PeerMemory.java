@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.peer;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.shared.Caches;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -62,7 +62,7 @@ public class PeerMemory {
 
     /** The store has something else about this peer now: its tokens, itself, blocks against it, or its inbox. */
     public void changed(PeerName name) {
-        changedNanos.asMap().merge(name.key(), now(), (one, other) -> other - one > 0 ? other : one);
+        changedNanos.asMap().merge(name.lowerCase(), now(), (one, other) -> other - one > 0 ? other : one);
     }
 
     /** Anybody may have changed. */

@@ -3,7 +3,7 @@ package dev.fileswarm.tracker.peer;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.client.model.Filters;
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.Plain;
@@ -79,12 +79,12 @@ class PeerStore implements StoreIndexes {
         Map<String, PeerDocument> found =
                 findAll(Set.copyOf(names)).stream().collect(Collectors.toMap(PeerDocument::id, Function.identity()));
         return names.stream()
-                .map(name -> Optional.ofNullable(found.get(name.key())))
+                .map(name -> Optional.ofNullable(found.get(name.lowerCase())))
                 .toList();
     }
 
     List<PeerDocument> findAll(Collection<PeerName> names) {
-        List<String> ids = names.stream().map(PeerName::key).toList();
+        List<String> ids = names.stream().map(PeerName::lowerCase).toList();
         return Plain.find(mongo, PeerDocument.class, Filters.in("_id", ids));
     }
 
@@ -241,7 +241,7 @@ class PeerStore implements StoreIndexes {
 
     /** True for exactly one caller at each change, whichever tracker it is on. */
     boolean tellsOffline(PeerName name, Instant now) {
-        Query query = Query.query(where("_id").is(name.key()))
+        Query query = Query.query(where("_id").is(name.lowerCase()))
                 .addCriteria(where("online").is(true))
                 .addCriteria(where("leaseUntil").lte(now));
         return changes(name, query, new Update().set("online", false));
@@ -320,7 +320,7 @@ class PeerStore implements StoreIndexes {
     }
 
     private static Query present(PeerName name) {
-        return Query.query(where("_id").is(name.key()).and("leavingSince").exists(false));
+        return Query.query(where("_id").is(name.lowerCase()).and("leavingSince").exists(false));
     }
 
     private boolean changes(PeerName name, Query query, Update update) {

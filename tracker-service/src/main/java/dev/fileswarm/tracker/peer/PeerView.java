@@ -34,7 +34,7 @@ public record PeerView(
 
     public static PeerView of(PeerInfo peer, Connectivity.View view, boolean withAddresses) {
         return new PeerView(
-                peer.name().text(),
+                peer.name().value(),
                 peer.key(),
                 peer.online(),
                 peer.registeredAt(),

@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,7 +113,7 @@ public class Peers {
                     .toList();
             if (some.isEmpty()) return;
             action.accept(some);
-            after = some.getLast().name().key();
+            after = some.getLast().name().lowerCase();
         } while (some.size() == AT_A_TIME);
     }
 

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,7 +15,7 @@ record Proof(Purpose purpose, String trackerId, PeerName name, String nonce, int
                 "\n",
                 "fileswarm/1 " + purpose.text(),
                 trackerId,
-                name.key(),
+                name.lowerCase(),
                 nonce,
                 Integer.toString(tcpPort),
                 Integer.toString(udpPort));

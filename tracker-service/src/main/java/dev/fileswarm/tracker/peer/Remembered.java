@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.peer;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.shared.Caches;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.Together;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,7 +122,7 @@ public final class Remembered<K, V> {
 
     private void keep(K key, V value, long askedNanos, long wantedNanos) {
         if (lasting.test(value))
-            answers.put(key, new Answer<>(value, about.apply(key, value).key(), askedNanos, wantedNanos));
+            answers.put(key, new Answer<>(value, about.apply(key, value).lowerCase(), askedNanos, wantedNanos));
         else answers.invalidate(key);
     }
 

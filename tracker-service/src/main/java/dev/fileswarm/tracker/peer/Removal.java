@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

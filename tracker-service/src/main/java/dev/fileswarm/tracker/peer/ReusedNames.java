@@ -31,7 +31,7 @@ class ReusedNames {
     }
 
     boolean isReused(PeerInfo member) {
-        FormerKey former = mongo.findById(member.name().key(), FormerKey.class);
+        FormerKey former = mongo.findById(member.name().lowerCase(), FormerKey.class);
         return former != null && !former.key().equals(member.key());
     }
 
@@ -40,7 +40,7 @@ class ReusedNames {
     void on(PeerEvent.Deregistered event) {
         peers.find(event.name())
                 .filter(member -> member.hasKey() && !member.ephemeral())
-                .map(member -> new FormerKey(member.name().key(), member.key()))
+                .map(member -> new FormerKey(member.name().lowerCase(), member.key()))
                 .ifPresent(former ->
                         BulkInsert.missingEntities(mongo, mongo.getCollectionName(FormerKey.class), List.of(former)));
     }

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Clock;
 import org.springframework.stereotype.Component;
 
@@ -48,7 +48,7 @@ class Sessions {
         if (credential != null) peers.setCredentialUntil(name, credential.expiresAt());
         PeerDocument now = peers.find(name).orElseThrow(() -> Presence.unknown(name));
         return new SessionView(
-                name.text(),
+                name.value(),
                 token.text(),
                 token.expiresAt(),
                 credential == null ? null : credential.text(),

@@ -1,12 +1,12 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.name.Label;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.Label;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -54,7 +54,7 @@ class StatusController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void report(@PathVariable PeerName name, @Valid @RequestBody StatusRequest request, Caller caller) {
         PeerController.requireOwn(name, caller);
-        limits.take(Rate.STATUS_REPORTS_PER_PEER, name.key());
+        limits.take(Rate.STATUS_REPORTS_PER_PEER, name.lowerCase());
         if (!peers.setStatus(name, request.site(), request.freeDiskBytes())) throw Presence.unknown(name);
     }
 }

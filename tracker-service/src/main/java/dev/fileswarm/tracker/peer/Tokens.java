@@ -3,11 +3,11 @@ package dev.fileswarm.tracker.peer;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.client.model.Filters;
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
-import dev.fileswarm.tracker.shared.Sha256;
 import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.time.Clock;
@@ -61,7 +61,7 @@ class Tokens implements StoreIndexes {
         this.memory = memory;
         this.clock = clock;
         this.tokens = memory.remember(
-                (id, token) -> PeerName.of(token.orElseThrow().name()),
+                (id, token) -> new PeerName(token.orElseThrow().name()),
                 token -> token.filter(this::speaksForAPeer).isPresent(),
                 this::findAll);
     }
@@ -80,7 +80,7 @@ class Tokens implements StoreIndexes {
         String text = Text.of(Text.random(TOKEN_BYTES));
         Instant now = clock.instant();
         Instant expiresAt = now.plus(LIFE);
-        mongo.insert(new TokenDocument(hash(text), name.key(), name.text(), keyless, now, expiresAt, null));
+        mongo.insert(new TokenDocument(hash(text), name.lowerCase(), name.value(), keyless, now, expiresAt, null));
         return new Token(text, expiresAt);
     }
 
@@ -121,7 +121,7 @@ class Tokens implements StoreIndexes {
             throw new ProblemException(
                     ErrorCode.TOKEN_EXPIRED, "The token expired at " + token.expiresAt() + ". Sign in again.");
         if (token.keyless()) noteUse(token, now);
-        return Caller.of(PeerName.of(token.name()));
+        return Caller.of(new PeerName(token.name()));
     }
 
     private static Caller operator(TokenDocument token, Instant now) {
@@ -152,7 +152,7 @@ class Tokens implements StoreIndexes {
     /** Whose token this was until it was ended; empty while it is valid, and for what never was a token. */
     Optional<PeerName> endedTokenOf(String text) {
         if (text.length() > MAX_TOKEN_TEXT) return Optional.empty();
-        return tokens.ask(hash(text)).filter(token -> token.endedAt() != null).map(token -> PeerName.of(token.name()));
+        return tokens.ask(hash(text)).filter(token -> token.endedAt() != null).map(token -> new PeerName(token.name()));
     }
 
     /** One of that peer's. */
@@ -161,12 +161,12 @@ class Tokens implements StoreIndexes {
     }
 
     void endAll(PeerName name) {
-        endWhere(name, where("peer").is(name.key()));
+        endWhere(name, where("peer").is(name.lowerCase()));
     }
 
     /** The ids of all that speak for the name. */
     List<String> idsOf(PeerName name) {
-        Query valid = Query.query(where("peer").is(name.key()).and("endedAt").exists(false));
+        Query valid = Query.query(where("peer").is(name.lowerCase()).and("endedAt").exists(false));
         return mongo.find(valid, TokenDocument.class).stream()
                 .map(TokenDocument::id)
                 .toList();
@@ -211,10 +211,10 @@ class Tokens implements StoreIndexes {
                 Query.query(where("_id").is(token.id()).and("endedAt").exists(false)),
                 new Update().set("expiresAt", expiresAt),
                 TokenDocument.class);
-        peers.seen(PeerName.of(token.name()), now);
+        peers.seen(new PeerName(token.name()), now);
     }
 
     private static String hash(String text) {
-        return Text.of(Sha256.of(text));
+        return Text.of(Digest.sha256(text).toBytes());
     }
 }

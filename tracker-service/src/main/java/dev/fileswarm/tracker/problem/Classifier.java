@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.problem;
 
-import dev.fileswarm.tracker.shared.InvalidValue;
+import dev.fileswarm.protocol.InvalidValue;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -109,16 +109,15 @@ final class Classifier {
             case InvalidValue.OfPeerName ignored -> ErrorCode.NAME_INVALID;
             case InvalidValue.OfContentId ignored -> ErrorCode.BAD_CONTENT_ID;
             case InvalidValue.OfChunk ignored -> ErrorCode.NO_SUCH_CHUNK;
-            case InvalidValue.OfChunkMap ignored -> ErrorCode.VALIDATION_FAILED;
-            case InvalidValue.OfCursor ignored -> ErrorCode.VALIDATION_FAILED;
+            default -> ErrorCode.VALIDATION_FAILED;
         };
-        return new ProblemException(code, value.getMessage(), errors);
+        return new ProblemException(code, value.sentence(), errors);
     }
 
     private static ProblemException mismatch(MethodArgumentTypeMismatchException mismatch) {
         for (Throwable cause = mismatch; cause != null; cause = cause.getCause()) {
             if (cause instanceof InvalidValue value)
-                return invalidValue(value, List.of(new FieldProblem(mismatch.getName(), value.getMessage())));
+                return invalidValue(value, List.of(new FieldProblem(mismatch.getName(), value.sentence())));
         }
         return ParameterForm.of(mismatch.getParameter()).refusal(mismatch.getName());
     }

@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.problem;
 
-import dev.fileswarm.tracker.shared.InvalidValue;
+import dev.fileswarm.protocol.InvalidValue;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.stream.Collectors;

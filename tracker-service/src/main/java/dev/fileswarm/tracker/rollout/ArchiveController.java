@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.ReadAccess;
 import dev.fileswarm.tracker.limit.Limits;
@@ -11,7 +12,6 @@ import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -68,7 +68,7 @@ class ArchiveController {
             @Valid @RequestBody ArchiveReport report,
             Caller caller) {
         PeerInfo member = peers.member(caller);
-        limits.take(Rate.REPORTS_PER_PEER, member.name().key());
+        limits.take(Rate.REPORTS_PER_PEER, member.name().lowerCase());
         archives.accept(member, new ArtifactId(owner, name), report);
     }
 }

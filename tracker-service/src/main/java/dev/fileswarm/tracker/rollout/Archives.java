@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.CurrentTag;
@@ -14,7 +15,6 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.Upsert;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ class Archives {
         Stored stored = mongo.findById(id(Membership.of(peer).text(), artifact), Stored.class);
         boolean isRecovering = !peer.online() && (peer.inGrace() || grace.excuses(peer.lastSeenAt(), clock.instant()));
         return new ArchiveView(
-                peer.name().text(),
+                peer.name().value(),
                 peer.online(),
                 isRecovering,
                 archive.tag().equals(Subscription.ALL) ? null : archive.tag(),
@@ -116,6 +116,6 @@ class Archives {
     }
 
     private static String id(String member, ArtifactId artifact) {
-        return member + "/" + artifact.owner().key() + "/" + artifact.name();
+        return member + "/" + artifact.owner().lowerCase() + "/" + artifact.name();
     }
 }

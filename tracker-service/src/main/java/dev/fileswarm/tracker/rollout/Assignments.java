@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
@@ -10,7 +11,6 @@ import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.Caches;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.Together;
 import java.time.Duration;
 import java.util.HashMap;
@@ -86,7 +86,7 @@ class Assignments {
                 sight.hidesAnybody() ? tags.view(assignment.tag(), sight).orElse(assignment.move()) : assignment.move();
         RolloutState state = assignment.state();
         return new AssignmentView(
-                move, state.phaseFor(subscriber.key()), state.attempt(), state.maySwitch(subscriber.key()));
+                move, state.phaseFor(subscriber.lowerCase()), state.attempt(), state.maySwitch(subscriber.lowerCase()));
     }
 
     private List<Page<Assignment>> readAll(List<Request> requests) {

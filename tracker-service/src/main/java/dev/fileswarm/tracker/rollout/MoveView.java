@@ -3,9 +3,9 @@ package dev.fileswarm.tracker.rollout;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.artifact.TagMove;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.Map;
@@ -74,7 +74,7 @@ record MoveView(
                 move.number(),
                 move.attributes(),
                 move.signature(),
-                move.attributes().getOrDefault("writer", owner.text()),
+                move.attributes().getOrDefault("writer", owner.value()),
                 recorded.startedAt(),
                 recorded.phase(),
                 recorded.subscribers(),

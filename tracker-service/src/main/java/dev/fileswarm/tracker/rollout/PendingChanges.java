@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ReadersChanged;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.peer.PeerEvent;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.peer.OutageGrace;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
@@ -106,7 +106,7 @@ class Reconciler {
             events.publishEvent(new RolloutEvent.Assigned(id, List.of()));
         } else {
             List<PeerName> reassigned = next.state().reassignedSince(former.state()).stream()
-                    .map(PeerName::of)
+                    .map(PeerName::new)
                     .toList();
             if (!reassigned.isEmpty()) events.publishEvent(new RolloutEvent.Assigned(id, reassigned));
         }

@@ -65,7 +65,7 @@ class Reports {
 
     /** Ignores reports about tags that do not exist, or that the member does not subscribe to or may not read. */
     void accept(Membership member, Map<TagId, Report> reports) {
-        limits.take(Rate.REPORTS_PER_PEER, member.name().key());
+        limits.take(Rate.REPORTS_PER_PEER, member.name().lowerCase());
         batches.ask(new Request(member, reports));
     }
 

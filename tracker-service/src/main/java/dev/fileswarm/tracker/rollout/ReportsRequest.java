@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.TagId;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -135,7 +135,7 @@ record ReportsRequest(@NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item>
     Map<TagId, Report> reports() {
         return items.stream()
                 .collect(Collectors.toMap(
-                        item -> TagId.of(PeerName.of(item.owner()), item.name(), item.tag()),
+                        item -> TagId.of(new PeerName(item.owner()), item.name(), item.tag()),
                         Item::report,
                         (earlier, later) -> later));
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.ReadAccess;
 import dev.fileswarm.tracker.artifact.TagId;
@@ -15,7 +16,6 @@ import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -200,7 +200,7 @@ class RolloutController {
                     "Only '" + id.artifact().owner() + "', the artifact's writers and operators can " + verb
                             + " a rollout of " + id.artifact() + ".");
         }
-        caller.peer().ifPresent(peer -> limits.take(Rate.PUBLISHES_PER_PEER, peer.key()));
+        caller.peer().ifPresent(peer -> limits.take(Rate.PUBLISHES_PER_PEER, peer.lowerCase()));
     }
 
     private RolloutView view(Optional<Rollout> changed, TagId id, Caller caller) {

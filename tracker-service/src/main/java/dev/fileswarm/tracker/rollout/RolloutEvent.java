@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.TagId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 
 /** A change that event streams may want to hear of. Published inside the process, after the write. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.ReadAccess;
@@ -8,7 +9,6 @@ import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.CurrentTag;
@@ -11,7 +12,6 @@ import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.Caches;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.Together;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
@@ -7,7 +8,6 @@ import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

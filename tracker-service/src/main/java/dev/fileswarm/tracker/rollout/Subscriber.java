@@ -19,7 +19,7 @@ record Subscriber(
         PeerInfo peer, @Nullable ReportDocument stored, boolean excused, boolean needsUpgrade, boolean attachable) {
     /** The name in lower case. */
     String key() {
-        return peer.name().key();
+        return peer.name().lowerCase();
     }
 
     /** A retry makes an online subscriber check its files, so it counts as live only once it has said so again. */

@@ -78,7 +78,7 @@ record SubscriberView(
         // Only its agent can tell whether a server still answers.
         boolean staysLive = participant.isLive() && subscriber.health() == null;
         return new SubscriberView(
-                subscriber.peer().name().text(),
+                subscriber.peer().name().value(),
                 online || staysLive || participant.is(SubscriberState.FAILED)
                         ? report.state()
                         : SubscriberState.OFFLINE,

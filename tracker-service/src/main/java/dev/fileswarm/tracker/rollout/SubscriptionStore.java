@@ -4,9 +4,9 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
@@ -55,7 +55,7 @@ class SubscriptionStore implements StoreIndexes {
         return Plain.find(
                 mongo,
                 SubscriptionsDocument.class,
-                Filters.in("_id", peers.stream().map(PeerName::key).distinct().toList()));
+                Filters.in("_id", peers.stream().map(PeerName::lowerCase).distinct().toList()));
     }
 
     /** Leaves out what an earlier registration of a name left behind. */
@@ -97,13 +97,13 @@ class SubscriptionStore implements StoreIndexes {
 
     /** The sets that archive any of an owner's artifacts. */
     List<SubscriptionsDocument> archivesOf(PeerName owner) {
-        return Plain.find(mongo, SubscriptionsDocument.class, Filters.eq("archivedOwners", owner.key()));
+        return Plain.find(mongo, SubscriptionsDocument.class, Filters.eq("archivedOwners", owner.lowerCase()));
     }
 
     /** By peer, starting at the name {@code from}. With an owner, only the peers that follow it. */
     List<SubscriptionsDocument> page(@Nullable PeerName owner, String from, int count) {
         Query query = Query.query(where("id").gte(from).lt(BEHIND_ALL_NAMES));
-        if (owner != null) query.addCriteria(where("owners").is(owner.key()));
+        if (owner != null) query.addCriteria(where("owners").is(owner.lowerCase()));
         return mongo.find(OneAnswer.of(count, query.with(Sort.by("id"))), SubscriptionsDocument.class);
     }
 
@@ -131,6 +131,6 @@ class SubscriptionStore implements StoreIndexes {
         mongo.execute(
                 SUBSCRIPTIONS,
                 all -> all.deleteOne(
-                        Filters.and(Filters.eq("_id", Membership.nameIn(member).key()), Filters.eq("member", member))));
+                        Filters.and(Filters.eq("_id", Membership.nameIn(member).lowerCase()), Filters.eq("member", member))));
     }
 }

@@ -24,8 +24,8 @@ record SubscriptionView(
 
     static SubscriptionView of(PeerInfo peer, Subscription subscription) {
         return new SubscriptionView(
-                peer.name().text(),
-                subscription.owner().text(),
+                peer.name().value(),
+                subscription.owner().value(),
                 subscription.name(),
                 subscription.tag(),
                 peer.online());

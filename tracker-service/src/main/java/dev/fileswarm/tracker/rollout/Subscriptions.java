@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.ReadAccess;
@@ -14,7 +15,6 @@ import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,11 +80,11 @@ class Subscriptions {
 
     void replace(
             Membership member, List<Subscription> wanted, List<Subscription> attachable, List<Subscription> archived) {
-        limits.take(Rate.SUBSCRIBES_PER_PEER, member.name().key());
+        limits.take(Rate.SUBSCRIBES_PER_PEER, member.name().lowerCase());
         SubscriptionsDocument next = SubscriptionsDocument.of(member, wanted)
                 .withAttachable(attachable)
                 .withArchives(archived);
-        limits.require(Quota.SUBSCRIPTIONS_PER_PEER, member.name().key(), next.size(), () -> 0);
+        limits.require(Quota.SUBSCRIPTIONS_PER_PEER, member.name().lowerCase(), next.size(), () -> 0);
         store(member, next);
     }
 
@@ -150,7 +150,7 @@ class Subscriptions {
     private record Listed(PeerInfo peer, Subscription subscription) {
         /** The space sorts below every character of a name, and a key starts below {@code ~}. */
         String position() {
-            return peer.name().key() + " " + subscription.key();
+            return peer.name().lowerCase() + " " + subscription.key();
         }
     }
 

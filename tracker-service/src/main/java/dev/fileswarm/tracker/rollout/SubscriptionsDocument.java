@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -48,11 +48,11 @@ record SubscriptionsDocument(
                 .sorted(Comparator.comparing(Subscription::key))
                 .toList();
         return new SubscriptionsDocument(
-                member.name().key(),
+                member.name().lowerCase(),
                 member.text(),
                 sorted.stream().map(Subscription::text).toList(),
                 sorted.stream().map(Subscription::key).toList(),
-                sorted.stream().map(one -> one.owner().key()).distinct().toList(),
+                sorted.stream().map(one -> one.owner().lowerCase()).distinct().toList(),
                 List.of(),
                 List.of(),
                 List.of());
@@ -67,7 +67,7 @@ record SubscriptionsDocument(
                 owners,
                 sortedKeys(wanted),
                 wanted.stream()
-                        .map(one -> one.owner().key())
+                        .map(one -> one.owner().lowerCase())
                         .distinct()
                         .sorted()
                         .toList(),
@@ -92,7 +92,7 @@ record SubscriptionsDocument(
 
     /** An archive by name takes precedence over a wildcard. */
     Optional<Subscription> archiveOf(ArtifactId artifact) {
-        String prefix = artifact.owner().key() + "/";
+        String prefix = artifact.owner().lowerCase() + "/";
         return Stream.of(prefix + artifact.name() + ":", prefix + Subscription.ALL + ":")
                 .flatMap(start -> archives.stream().filter(key -> key.startsWith(start)))
                 .findFirst()
@@ -109,7 +109,7 @@ record SubscriptionsDocument(
     }
 
     PeerName peer() {
-        return PeerName.of(id);
+        return new PeerName(id);
     }
 
     List<Subscription> subscriptions() {

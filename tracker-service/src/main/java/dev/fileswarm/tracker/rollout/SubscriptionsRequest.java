@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.TagId;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -44,7 +44,7 @@ record SubscriptionsRequest(
             Boolean attachable) {
         Subscription subscription() {
             TagId.requireValidName(tag);
-            return new Subscription(PeerName.of(owner), name, tag);
+            return new Subscription(new PeerName(owner), name, tag);
         }
     }
 
@@ -52,7 +52,7 @@ record SubscriptionsRequest(
         if (archives == null) return List.of();
         return archives.stream()
                 .map(one -> new Subscription(
-                        PeerName.of(one.owner()), one.name(), Objects.requireNonNullElse(one.tag(), Subscription.ALL)))
+                        new PeerName(one.owner()), one.name(), Objects.requireNonNullElse(one.tag(), Subscription.ALL)))
                 .toList();
     }
 

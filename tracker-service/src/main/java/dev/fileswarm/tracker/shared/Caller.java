@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.shared;
 
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.Optional;
 
 /**

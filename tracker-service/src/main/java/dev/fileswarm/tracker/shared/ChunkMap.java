@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.shared;
 
+import dev.fileswarm.protocol.InvalidValue;
 import java.util.Arrays;
 import java.util.Base64;
 
@@ -19,11 +20,11 @@ public final class ChunkMap {
     /** Checks the length and the spare bits; the array is copied. */
     public static ChunkMap of(int chunkCount, byte[] bits) {
         if (bits.length != byteCount(chunkCount))
-            throw new InvalidValue.OfChunkMap(
+            throw new InvalidValue(
                     "The map's length in bytes must be " + byteCount(chunkCount) + ", not " + bits.length + ".");
         int spare = bits.length * 8 - chunkCount;
         if (spare > 0 && (bits[bits.length - 1] & ((1 << spare) - 1)) != 0)
-            throw new InvalidValue.OfChunkMap("The map has bits set after the last chunk.");
+            throw new InvalidValue("The map has bits set after the last chunk.");
         return new ChunkMap(chunkCount, bits.clone());
     }
 
@@ -31,14 +32,14 @@ public final class ChunkMap {
     public static ChunkMap ofText(int chunkCount, String base64Url) {
         // Refused before it is decoded, so that a hostile text costs nothing.
         if (base64Url.length() > 4L * Math.ceilDiv(byteCount(chunkCount), 3))
-            throw new InvalidValue.OfChunkMap(
+            throw new InvalidValue(
                     "The map is too long. Its length in bytes must be " + byteCount(chunkCount) + ".");
         try {
             return of(chunkCount, Base64.getUrlDecoder().decode(base64Url));
         } catch (InvalidValue e) {
             throw e;
         } catch (IllegalArgumentException e) {
-            throw new InvalidValue.OfChunkMap("The map is not base64url: " + e.getMessage() + ".");
+            throw new InvalidValue("The map is not base64url: " + e.getMessage() + ".");
         }
     }
 

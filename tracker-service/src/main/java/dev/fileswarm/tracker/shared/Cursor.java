@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.shared;
 
+import dev.fileswarm.protocol.InvalidValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ public enum Cursor {
     }
 
     private static InvalidValue invalid() {
-        return new InvalidValue.OfCursor(
+        return new InvalidValue(
                 "Invalid cursor in 'after'. Use the 'next' value of the previous page of this list, or" + " omit it.");
     }
 }

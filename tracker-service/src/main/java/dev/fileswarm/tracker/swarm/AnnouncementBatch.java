@@ -1,6 +1,6 @@
 package dev.fileswarm.tracker.swarm;
 
-import dev.fileswarm.tracker.shared.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

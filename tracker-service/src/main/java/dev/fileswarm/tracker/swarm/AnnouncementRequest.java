@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.swarm;
 
+import dev.fileswarm.protocol.InvalidValue;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.FieldProblem;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.InvalidValue;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
@@ -74,15 +74,15 @@ record AnnouncementRequest(
         if (said != 1)
             throw problem(ErrorCode.VALIDATION_FAILED, field, "must have exactly one of map, complete and gone");
         try {
-            ContentId content = ContentId.of(entry.content());
+            ContentId content = ContentId.parse(entry.content());
             int chunkCount = content.chunkCount();
             if (gone) return new Announcement(content, null);
             return new Announcement(
                     content, complete ? ChunkMap.complete(chunkCount) : ChunkMap.ofText(chunkCount, entry.map()));
         } catch (InvalidValue.OfContentId e) {
-            throw problem(ErrorCode.BAD_CONTENT_ID, field + ".content", e.getMessage());
+            throw problem(ErrorCode.BAD_CONTENT_ID, field + ".content", e.sentence());
         } catch (InvalidValue e) {
-            throw problem(ErrorCode.VALIDATION_FAILED, field + ".map", e.getMessage());
+            throw problem(ErrorCode.VALIDATION_FAILED, field + ".map", e.sentence());
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.fileswarm.tracker.swarm;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.content.Contents;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.QuotaUsage;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.Together;
 import java.time.Clock;
 import java.time.Duration;
@@ -187,7 +187,7 @@ class Announcements implements QuotaUsage {
         Set<ContentId> excess = wanted.stream()
                 .map(HoldingDocument::contentId)
                 .filter(anew::contains)
-                .skip(limits.admit(Quota.HOLDINGS_PER_PEER, peer.key(), anew.size(), held))
+                .skip(limits.admit(Quota.HOLDINGS_PER_PEER, peer.lowerCase(), anew.size(), held))
                 .collect(Collectors.toSet());
         boolean mayAdd = documents <= limits.most(Quota.HOLDINGS_PER_PEER) + MAX_WITHDRAWN;
         return wanted.stream()

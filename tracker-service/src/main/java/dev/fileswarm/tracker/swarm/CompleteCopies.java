@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.swarm;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +43,7 @@ public class CompleteCopies {
     /** The memberships that hold every chunk, online or not. */
     private Set<String> completeHolders(ContentId content) {
         Set<String> members = new HashSet<>();
-        holdings.walk(content.text(), holding -> {
+        holdings.walk(content.toString(), holding -> {
             if (holding.complete()) members.add(holding.member());
             return true;
         });

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.swarm;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.shared.Caches;
-import dev.fileswarm.tracker.shared.ContentId;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.stereotype.Component;

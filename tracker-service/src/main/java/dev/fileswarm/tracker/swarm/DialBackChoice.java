@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.swarm;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.swarm;
 
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.PeerAddress;
@@ -8,7 +9,6 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.ContentId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -58,7 +58,7 @@ class FetcherController {
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             List<PeerAddress> addresses) {
         static FetcherView of(PeerInfo peer, Connectivity.View view) {
-            return new FetcherView(peer.name().text(), peer.key(), view.addressesOf(peer));
+            return new FetcherView(peer.name().value(), peer.key(), view.addressesOf(peer));
         }
     }
 

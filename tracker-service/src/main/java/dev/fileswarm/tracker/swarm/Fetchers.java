@@ -1,12 +1,12 @@
 package dev.fileswarm.tracker.swarm;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.Caches;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.fileswarm.tracker.swarm;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.client.model.Filters;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.store.Plain;
 import java.util.Collection;
 import java.util.Map;
@@ -42,12 +42,12 @@ class FullAnnouncements {
     Set<Stamp> over(Collection<Stamp> stamps) {
         if (stamps.isEmpty()) return Set.of();
         Set<String> names =
-                stamps.stream().map(stamp -> stamp.member().name().key()).collect(Collectors.toSet());
+                stamps.stream().map(stamp -> stamp.member().name().lowerCase()).collect(Collectors.toSet());
         Map<String, Mark> marks = Plain.find(mongo, Mark.class, Filters.in("_id", names)).stream()
                 .collect(Collectors.toMap(Mark::id, Function.identity()));
         return stamps.stream()
                 .filter(stamp -> {
-                    Mark mark = marks.get(stamp.member().name().key());
+                    Mark mark = marks.get(stamp.member().name().lowerCase());
                     return mark != null && mark.member().equals(stamp.member().text()) && mark.epoch() > stamp.epoch();
                 })
                 .collect(Collectors.toSet());
@@ -55,7 +55,7 @@ class FullAnnouncements {
 
     /** Moves the mark forward, never back. */
     void raise(Stamp stamp) {
-        String name = stamp.member().name().key();
+        String name = stamp.member().name().lowerCase();
         String member = stamp.member().text();
         Criteria behind = new Criteria()
                 .orOperator(
@@ -80,11 +80,11 @@ class FullAnnouncements {
     }
 
     Optional<Mark> find(PeerName name) {
-        return Optional.ofNullable(mongo.findById(name.key(), Mark.class));
+        return Optional.ofNullable(mongo.findById(name.lowerCase(), Mark.class));
     }
 
     void remove(Membership member) {
         mongo.remove(
-                Query.query(where("_id").is(member.name().key()).and("member").is(member.text())), Mark.class);
+                Query.query(where("_id").is(member.name().lowerCase()).and("member").is(member.text())), Mark.class);
     }
 }

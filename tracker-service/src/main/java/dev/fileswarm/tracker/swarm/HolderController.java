@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.swarm;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.PeerAddress;
@@ -10,7 +11,6 @@ import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.ContentId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -91,7 +91,7 @@ class HolderController {
             String map) {
         static HolderView of(Holders.Holder holder, Connectivity.View view, boolean withDetails) {
             return new HolderView(
-                    holder.peer().name().text(),
+                    holder.peer().name().value(),
                     holder.peer().key(),
                     withDetails ? view.addressesOf(holder.peer()) : null,
                     holder.holding().complete(),
@@ -120,7 +120,7 @@ class HolderController {
         List<HolderView> shown = found.holders().stream()
                 .map(holder -> HolderView.of(holder, view, caller.signedIn()))
                 .toList();
-        return new HoldersView(content.text(), content.chunkCount(), shown, found.available(), siteOf(caller));
+        return new HoldersView(content.toString(), content.chunkCount(), shown, found.available(), siteOf(caller));
     }
 
     private String siteOf(Caller caller) {
@@ -133,7 +133,7 @@ class HolderController {
     private static ChunkMap asked(ContentId content, List<Integer> chunks) {
         if (chunks == null || chunks.isEmpty()) return ChunkMap.complete(content.chunkCount());
         byte[] asked = ChunkMap.empty(content.chunkCount()).bytes();
-        for (int chunk : chunks) asked[content.checked(chunk) >> 3] |= (byte) (0x80 >> (chunk & 7));
+        for (int chunk : chunks) asked[content.layout().chunk(chunk).value() >> 3] |= (byte) (0x80 >> (chunk & 7));
         return ChunkMap.of(content.chunkCount(), asked);
     }
 }

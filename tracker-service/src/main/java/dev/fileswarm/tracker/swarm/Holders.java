@@ -1,13 +1,13 @@
 package dev.fileswarm.tracker.swarm;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.content.Contents;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.swarm;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.Date;
 import java.util.HexFormat;
@@ -49,8 +49,8 @@ record HoldingDocument(
     static final String GONE = "gone";
 
     static HoldingDocument of(Stamp stamp, Announcement announcement, Instant now) {
-        String content = announcement.content().text();
-        String peer = stamp.member().name().key();
+        String content = announcement.content().toString();
+        String peer = stamp.member().name().lowerCase();
         boolean hasMap = !announcement.isGone() && !announcement.isComplete();
         return new HoldingDocument(
                 String.join(SEPARATOR, content, lot(peer, content), peer, stamp.text()),
@@ -66,7 +66,7 @@ record HoldingDocument(
     }
 
     static String pairOf(PeerName peer, ContentId content) {
-        return peer.key() + SEPARATOR + content.text();
+        return peer.lowerCase() + SEPARATOR + content.toString();
     }
 
     /** A random place among a content's holders; always the same for the same peer, so its announcements stay together. */
@@ -122,7 +122,7 @@ record HoldingDocument(
     }
 
     PeerName peerName() {
-        return PeerName.of(pair.substring(0, pair.indexOf(SEPARATOR)));
+        return new PeerName(pair.substring(0, pair.indexOf(SEPARATOR)));
     }
 
     String content() {
@@ -130,7 +130,7 @@ record HoldingDocument(
     }
 
     ContentId contentId() {
-        return ContentId.of(content());
+        return ContentId.parse(content());
     }
 
     ChunkMap chunks() {

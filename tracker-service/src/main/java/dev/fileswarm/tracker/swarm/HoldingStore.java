@@ -6,8 +6,8 @@ import com.mongodb.WriteConcern;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.Sorts;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.StoreIndexes;
@@ -115,7 +115,7 @@ class HoldingStore implements StoreIndexes {
     }
 
     private static Criteria of(PeerName peer) {
-        return beginsWith("pair", peer.key());
+        return beginsWith("pair", peer.lowerCase());
     }
 
     private static Criteria beginsWith(String field, String start) {
@@ -163,8 +163,8 @@ class HoldingStore implements StoreIndexes {
 
     /** From a place on, which is a lot or what {@link Some#next} was; {@code end} is a lot, or null for the last. */
     Some ofContent(ContentId content, String from, String end, int count) {
-        String start = content.text() + HoldingDocument.SEPARATOR;
-        String last = end == null ? content.text() + HoldingDocument.BEHIND_ALL : start + end;
+        String start = content.toString() + HoldingDocument.SEPARATOR;
+        String last = end == null ? content.toString() + HoldingDocument.BEHIND_ALL : start + end;
         Bson within = Filters.and(Filters.gte("_id", start + from), Filters.lt("_id", last));
         List<HoldingDocument> found = mongo.execute(
                 HOLDINGS,

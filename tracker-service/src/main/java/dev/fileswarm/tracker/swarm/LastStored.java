@@ -28,7 +28,7 @@ final class LastStored {
     Series begin(Stamp stamp) {
         return all.asMap()
                 .compute(
-                        stamp.member().name().key(),
+                        stamp.member().name().lowerCase(),
                         (peer, series) -> series != null && series.goesOnWith(stamp) ? series : new Series(stamp));
     }
 
@@ -57,7 +57,7 @@ final class LastStored {
         private boolean underWay;
 
         private Series(Stamp first) {
-            peer = first.member().name().key();
+            peer = first.member().name().lowerCase();
             byPair = new HashMap<>();
             this.first = first;
             last = first;

@@ -3,6 +3,8 @@ package dev.fileswarm.tracker.swarm;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.PeerInfo;
@@ -11,8 +13,6 @@ import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import dev.fileswarm.tracker.swarm.FetcherController.FetcherView;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -112,7 +112,7 @@ class NeighborController {
             Caller caller) {
         PeerInfo self = peers.announcer(caller).info();
         List<PeerName> asked = Objects.requireNonNullElse(request.peers(), List.<String>of()).stream()
-                .map(PeerName::of)
+                .map(PeerName::new)
                 .toList();
         String site = self.site();
         if (site == null) return new NeighborsView(null, List.of(), List.of(), List.of(), List.of());
@@ -158,7 +158,7 @@ class NeighborController {
     }
 
     private static List<String> names(List<PeerInfo> some) {
-        return some.stream().map(peer -> peer.name().text()).toList();
+        return some.stream().map(peer -> peer.name().value()).toList();
     }
 
     private static List<FetcherView> views(Connectivity.View view, Stream<PeerInfo> some) {

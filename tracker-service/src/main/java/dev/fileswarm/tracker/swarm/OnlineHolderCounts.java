@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.swarm;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.content.HolderCounts;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ class OnlineHolderCounts implements HolderCounts {
     @Override
     public Map<ContentId, Count> online(Collection<ContentId> contents, Sight reader) {
         Counting counting = new Counting(reader);
-        contents.stream().distinct().forEach(content -> holdings.walk(content.text(), counting::add));
+        contents.stream().distinct().forEach(content -> holdings.walk(content.toString(), counting::add));
         counting.countWaiting();
         return counting.counts;
     }

@@ -3,12 +3,12 @@ package dev.fileswarm.tracker.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.SignatureVectors;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Signatures;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -49,7 +49,7 @@ class ArtifactVectorsTest {
         ObjectNode tag = (ObjectNode) vector.get("tag").deepCopy();
         ObjectNode request = (ObjectNode) tag.remove("version");
         ArtifactId id = new ArtifactId(
-                PeerName.of(request.remove("owner").asString()),
+                new PeerName(request.remove("owner").asString()),
                 request.remove("name").asString());
         PeerInfo owner = new PeerInfo(
                 id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of(), null);
@@ -76,7 +76,7 @@ class ArtifactVectorsTest {
     void builds_the_same_payload_for_a_list_of_writers_and_accepts_its_signature() {
         ObjectNode request = (ObjectNode) VECTORS.at("/writers/list").deepCopy();
         ArtifactId id = new ArtifactId(
-                PeerName.of(request.remove("owner").asString()),
+                new PeerName(request.remove("owner").asString()),
                 request.remove("name").asString());
         PeerInfo owner = new PeerInfo(
                 id.owner(), request.remove("ownerKey").asString(), true, Instant.EPOCH, Instant.EPOCH, List.of(), null);

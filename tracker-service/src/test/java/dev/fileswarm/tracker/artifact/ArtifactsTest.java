@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.artifact;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.InParallel;
 import dev.fileswarm.tracker.TestContents;
@@ -12,7 +13,6 @@ import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.shared.Cursor;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -483,7 +483,7 @@ class ArtifactsTest {
     }
 
     private String member(TestPeer peer) {
-        return Membership.of(tracker().bean(Peers.class).known(PeerName.of(peer.name())))
+        return Membership.of(tracker().bean(Peers.class).known(new PeerName(peer.name())))
                 .text();
     }
 
@@ -492,7 +492,7 @@ class ArtifactsTest {
     }
 
     private static ArtifactId id(TestVersion version) {
-        return new ArtifactId(PeerName.of(version.owner().name()), version.name());
+        return new ArtifactId(new PeerName(version.owner().name()), version.name());
     }
 
     private static VersionDocument document(TestVersion version, String member) {

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.artifact;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestInvitation;
 import dev.fileswarm.tracker.TestPeer;
@@ -11,7 +12,6 @@ import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
 import dev.fileswarm.tracker.peer.PeerEvent;
-import dev.fileswarm.tracker.shared.Sha256;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,7 @@ class SuccessionsTest {
         alias.api().get("/api/v1/bans").isProblem(401, "not-signed-in");
         ann.signIn(0, 0).isProblem(403, "bad-signature");
         operator().delete("/api/v1/bans/" + alias.name()).is(204);
-        String placeholder = "retired-" + HexFormat.of().formatHex(Sha256.of(ann.key()), 0, 12);
+        String placeholder = "retired-" + HexFormat.of().formatHex(Digest.sha256(ann.key()).toBytes(), 0, 12);
         operator().delete("/api/v1/bans/" + placeholder).isProblem(403, "not-allowed");
         operator().delete("/api/v1/peers/" + ann.name()).is(204);
         alias.signIn(0, 0).isProblem(403, "banned");
@@ -144,7 +144,7 @@ class SuccessionsTest {
         Map<String, Object> request = with("state", review().text("state"));
         ApplicationListener<?> failure = ApplicationListener.forPayload(event -> {
             if (event instanceof PeerEvent.KeyRetired retired
-                    && retired.name().text().equals(ann.name()))
+                    && retired.name().value().equals(ann.name()))
                 throw new DataAccessResourceFailureException("the store is down");
         });
         ApplicationEventMulticaster events = tracker().bean(ApplicationEventMulticaster.class);

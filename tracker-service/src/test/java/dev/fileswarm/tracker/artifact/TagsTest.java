@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.InParallel;
 import dev.fileswarm.tracker.TestPeer;
@@ -11,7 +12,6 @@ import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ class TagsTest {
     void a_tombstone_is_small_and_expires_without_freeing_its_number() {
         MongoOperations mongo = tracker().bean(MongoOperations.class);
         Query tombstone = Query.query(
-                Criteria.where("_id").is(new ArtifactId(PeerName.of(ann.name()), first.name()).versionKey(1)));
+                Criteria.where("_id").is(new ArtifactId(new PeerName(ann.name()), first.name()).versionKey(1)));
         ann.api().delete(model + "/versions/1").is(204);
         assertThat(mongo.findOne(tombstone, Document.class, VersionStore.VERSIONS))
                 .doesNotContainKeys("body", "tag")
@@ -321,7 +321,7 @@ class TagsTest {
     }
 
     private ArtifactId id() {
-        return new ArtifactId(PeerName.of(ann.name()), "model");
+        return new ArtifactId(new PeerName(ann.name()), "model");
     }
 
     private String member() {

@@ -10,7 +10,7 @@ public final class TestTags {
     public static CurrentTag of(PeerInfo owner, TagMove move) {
         ArtifactDocument artifact = new ArtifactDocument(
                 "",
-                owner.name().key(),
+                owner.name().lowerCase(),
                 "model",
                 "",
                 List.of(),

@@ -113,7 +113,7 @@ class HalfDoneOffersTest {
 
     private static List<String> told(Failing failing, Class<? extends OfferEvent> what, TestPeer owner) {
         return failing.told.stream()
-                .filter(event -> what.isInstance(event) && event.owner().text().equals(owner.name()))
+                .filter(event -> what.isInstance(event) && event.owner().value().equals(owner.name()))
                 .flatMap(event -> event.files().stream())
                 .map(OfferEvent.File::name)
                 .toList();

@@ -2,13 +2,13 @@ package dev.fileswarm.tracker.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ class ManyOffersTest {
         try (TestTracker tracker = TestTracker.start(Map.of())) {
             TestPeer.registered(tracker.api(), "ann");
             Membership member = Membership.of(
-                    tracker.bean(Peers.class).find(PeerName.of("ann")).orElseThrow());
+                    tracker.bean(Peers.class).find(new PeerName("ann")).orElseThrow());
             for (int batch = 0; batch < BATCHES; batch++)
                 tracker.bean(OfferStore.class).insertMissing(offers(member, batch * 1_000));
             tracker.clock().advance(Duration.ofSeconds(31));
@@ -52,7 +52,7 @@ class ManyOffersTest {
         for (int i = 0; i < 1_000; i++)
             offers.add(OfferDocument.of(
                     member,
-                    ContentId.of(TestContents.fresh(1)),
+                    ContentId.parse(TestContents.fresh(1)),
                     new FileName("file %06d".formatted(from + i)),
                     null,
                     Instant.EPOCH));

@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.peer.Sight;
-import dev.fileswarm.tracker.shared.ContentId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -64,7 +64,7 @@ class UnusedContentsTest {
             }
         };
         new Contents(contents, offers, counts)
-                .unused(Stream.of(offered, held, unused).map(ContentId::of).toList());
+                .unused(Stream.of(offered, held, unused).map(ContentId::parse).toList());
         assertThat(removed).containsExactly(unused);
         assertThat(askedForHolders).containsExactly(held, unused);
     }

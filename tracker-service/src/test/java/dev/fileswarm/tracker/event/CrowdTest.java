@@ -161,7 +161,7 @@ class CrowdTest {
     private boolean isDropped(String name) {
         List<EventStream> dropped = new ArrayList<>();
         tracker.bean(Streams.class).forEach(stream -> {
-            if (stream.reader().text().equals(name) && stream.ending().isPresent()) dropped.add(stream);
+            if (stream.reader().value().equals(name) && stream.ending().isPresent()) dropped.add(stream);
         });
         return !dropped.isEmpty();
     }

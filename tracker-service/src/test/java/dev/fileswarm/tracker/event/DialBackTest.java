@@ -3,11 +3,11 @@ package dev.fileswarm.tracker.event;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 import java.util.Map;
 import org.bson.Document;
@@ -110,7 +110,7 @@ class DialBackTest {
 
     @Test
     void an_earlier_tracker_reads_the_request_as_mail_for_nobody() {
-        Document stored = FeedCodec.encode(new FeedEvent.DialBack(PeerName.of("ben"), List.of(PeerName.of("laptop"))));
+        Document stored = FeedCodec.encode(new FeedEvent.DialBack(new PeerName("ben"), List.of(new PeerName("laptop"))));
         stored.remove("dialers");
         assertThat(FeedCodec.decode(stored)).isEqualTo(new FeedEvent.Mail("", List.of()));
     }

@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.CallerSession;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ class EventStreamTest {
     private static final List<Outgoing> SOME = List.of(new Outgoing.Mail("m", "c"));
 
     private final EventStream stream = new EventStream(
-            new PeerInfo(PeerName.of("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of(), null),
+            new PeerInfo(new PeerName("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of(), null),
             new CallerSession("s"),
             Set.of(Topic.MESSAGES),
             Watchlist.EMPTY,

@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.content.OfferKey;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** What is gathered for how long, in virtual time. */
 class GatheringTest {
     private static final long START = Long.MAX_VALUE - Duration.ofMillis(100).toNanos();
-    private static final PeerName ANN = PeerName.of("ann");
+    private static final PeerName ANN = new PeerName("ann");
 
     private final Gathering gathering = new Gathering();
 
@@ -84,7 +84,7 @@ class GatheringTest {
     }
 
     private static FeedEvent offers(int first, int count) {
-        ContentId content = ContentId.of("b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9");
+        ContentId content = ContentId.parse("b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9");
         return new FeedEvent.Offers(IntStream.range(first, first + count)
                 .mapToObj(i -> new OfferKey(ANN, content, "file " + i))
                 .toList());

@@ -3,10 +3,10 @@ package dev.fileswarm.tracker.event;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.CallerSession;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.problem.ProblemException;
-import dev.fileswarm.tracker.shared.PeerName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ class StreamsTest {
     void a_full_tracker_takes_whoever_comes_back_for_a_stream_that_it_still_has() {
         streams.refuseTooMany(OWN);
         streams.add(new EventStream(
-                new PeerInfo(PeerName.of("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of(), null),
+                new PeerInfo(new PeerName("ann"), null, true, Instant.EPOCH, Instant.EPOCH, List.of(), null),
                 OWN,
                 Set.of(),
                 Watchlist.EMPTY,

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.ClosedPort;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -122,7 +122,7 @@ class AddressesTest {
         TestPeer ann = TestPeer.registered(api(), TestPeer.freshName("ann"));
         TestPeer ben = TestPeer.registered(api(), TestPeer.freshName("ben"));
         HostVerifier verifier = TestTracker.shared().bean(HostVerifier.class);
-        PeerName busy = PeerName.of(ann.name());
+        PeerName busy = new PeerName(ann.name());
         String path = "/api/v1/peers/" + ann.name();
         try (TlsPeer listening = new TlsPeer(ben.keys());
                 var _ = verifier.dials.take(busy, 1);

@@ -2,12 +2,12 @@ package dev.fileswarm.tracker.peer;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class DialSlotsTest {
-    private static final PeerName ANN = PeerName.of("ann");
+    private static final PeerName ANN = new PeerName("ann");
 
     private final DialSlots slots = new DialSlots(10, Duration.ofSeconds(4));
 
@@ -16,8 +16,8 @@ class DialSlotsTest {
         DialSlots.Check first = slots.take(ANN, 1);
         slots.take(ANN, 1);
 
-        assertThatThrownBy(() -> slots.take(PeerName.of("ANN"), 1)).hasMessageContaining("your earlier addresses");
-        slots.take(PeerName.of("ben"), 8);
+        assertThatThrownBy(() -> slots.take(new PeerName("ANN"), 1)).hasMessageContaining("your earlier addresses");
+        slots.take(new PeerName("ben"), 8);
         first.close();
         slots.take(ANN, 1);
     }
@@ -26,6 +26,6 @@ class DialSlotsTest {
     void the_total_is_bounded() {
         slots.take(ANN, 8);
 
-        assertThatThrownBy(() -> slots.take(PeerName.of("ben"), 3)).hasMessageContaining("too many hosts");
+        assertThatThrownBy(() -> slots.take(new PeerName("ben"), 3)).hasMessageContaining("too many hosts");
     }
 }

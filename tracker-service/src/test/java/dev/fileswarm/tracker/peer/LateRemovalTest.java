@@ -3,10 +3,10 @@ package dev.fileswarm.tracker.peer;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ class LateRemovalTest {
         share(ann, former);
         TestPeer next = ann.withOtherKey();
         PeerDocument leaving =
-                tracker.bean(PeerStore.class).find(PeerName.of(ann.name())).orElseThrow();
+                tracker.bean(PeerStore.class).find(new PeerName(ann.name())).orElseThrow();
         tracker.bean(Delay.class).meanwhile.set(() -> {
             tracker.bean(Removal.class).remove(leaving);
             tracker.clock().advance(Duration.ofMillis(1));
@@ -93,7 +93,7 @@ class LateRemovalTest {
     @Test
     void a_token_that_was_given_out_since_stays_good() {
         Tokens tokens = tracker.bean(Tokens.class);
-        PeerName name = PeerName.of(peer("ann").name());
+        PeerName name = new PeerName(peer("ann").name());
         String former = tokens.issue(name, false).text();
         List<String> sessions = tokens.idsOf(name);
         String next = tokens.issue(name, false).text();

@@ -2,7 +2,7 @@ package dev.fileswarm.tracker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +15,6 @@ class MembershipTest {
     }
 
     private static String text(long sinceMillis) {
-        return new Membership(PeerName.of("Ann"), Instant.ofEpochMilli(sinceMillis)).text();
+        return new Membership(new PeerName("Ann"), Instant.ofEpochMilli(sinceMillis)).text();
     }
 }

@@ -3,10 +3,10 @@ package dev.fileswarm.tracker.peer;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -87,7 +87,7 @@ class PeerTimesTest {
         heartbeat(ann).is(200);
         heartbeat(ann).is(200);
         assertThat(isOnline(ann)).isTrue();
-        PeerName name = PeerName.of(ann.name());
+        PeerName name = new PeerName(ann.name());
         assertThat(listener().events.stream().filter(event -> event.name().equals(name)))
                 .containsExactly(
                         new PeerEvent.Registered(name),
@@ -153,7 +153,7 @@ class PeerTimesTest {
     void a_removal_that_comes_late_leaves_the_names_next_owner_alone() {
         TestPeer ann = newPeer();
         PeerDocument former =
-                tracker.bean(PeerStore.class).find(PeerName.of(ann.name())).orElseThrow();
+                tracker.bean(PeerStore.class).find(new PeerName(ann.name())).orElseThrow();
         ann.api().delete("/api/v1/peers/" + ann.name()).is(204);
         tracker.clock().advance(Duration.ofMillis(1));
         TestPeer next = ann.withOtherKey();
@@ -194,14 +194,14 @@ class PeerTimesTest {
         tracker.api().get("/api/v1/peers/" + ann.name()).is(200);
         assertThat(listener().events)
                 .anyMatch(event ->
-                        event instanceof PeerEvent.Deregistered && event.name().equals(PeerName.of(name)));
+                        event instanceof PeerEvent.Deregistered && event.name().equals(new PeerName(name)));
     }
 
     @Test
     void others_drop_what_they_keep_of_a_peer_before_its_name_is_free() {
         TestPeer ann = newPeer();
         ann.api().delete("/api/v1/peers/" + ann.name()).is(204);
-        assertThat(listener().knownWhenLeaving).contains(PeerName.of(ann.name()));
+        assertThat(listener().knownWhenLeaving).contains(new PeerName(ann.name()));
     }
 
     @Test
@@ -286,7 +286,7 @@ class PeerTimesTest {
             late.clock().advance(Duration.ofSeconds(-5));
             sweep(late);
 
-            assertThat(peers.find(PeerName.of(longEnded)).orElseThrow().online())
+            assertThat(peers.find(new PeerName(longEnded)).orElseThrow().online())
                     .isFalse();
         }
     }
@@ -318,7 +318,7 @@ class PeerTimesTest {
     }
 
     private static PeerDocument stored(String name) {
-        return tracker.bean(PeerStore.class).find(PeerName.of(name)).orElseThrow();
+        return tracker.bean(PeerStore.class).find(new PeerName(name)).orElseThrow();
     }
 
     private static void sweep() {

@@ -3,12 +3,12 @@ package dev.fileswarm.tracker.peer;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -254,7 +254,7 @@ class PeersTest {
         assertThat(first.path("epoch").asLong()).isZero();
         assertThat(first.path("sequence").asLong()).isZero();
         Peers peers = tracker().bean(Peers.class);
-        PeerName name = PeerName.of(ann.name());
+        PeerName name = new PeerName(ann.name());
         CallerHost host = CallerHost.of("127.0.0.1");
         CallerSession session = Tokens.sessionOf(ann.token());
         Announcer announcer = peers.announcer(Caller.of(name));

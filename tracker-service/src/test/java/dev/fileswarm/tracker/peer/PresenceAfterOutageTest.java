@@ -2,12 +2,12 @@ package dev.fileswarm.tracker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.Relay;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -21,16 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Leases that expire while the store is unreachable, as during a slow election of a replica set. */
 @Tag("slow")
 class PresenceAfterOutageTest {
-    private static final PeerName ALIVE = PeerName.of("alive");
-    private static final PeerName GONE = PeerName.of("gone");
+    private static final PeerName ALIVE = new PeerName("alive");
+    private static final PeerName GONE = new PeerName("gone");
 
     @Test
     void only_a_peer_that_stays_silent_for_a_lease_after_the_outage_is_reported_offline(@TempDir Path folder) {
         try (EmbeddedStore store = EmbeddedStore.open(folder);
                 Relay network = Relay.to(List.of(addressOf(store)));
                 TestTracker tracker = trackerBehind(network)) {
-            TestPeer alive = TestPeer.registered(tracker.api(), ALIVE.text());
-            TestPeer.registered(tracker.api(), GONE.text());
+            TestPeer alive = TestPeer.registered(tracker.api(), ALIVE.value());
+            TestPeer.registered(tracker.api(), GONE.value());
             tracker.bean(Sweeper.class).sweepPresence();
             List<PeerEvent> events = tracker.bean(PeerTimesTest.Listener.class).events;
             events.clear();

@@ -2,7 +2,7 @@ package dev.fileswarm.tracker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RememberedTest {
-    private static final PeerName ANN = PeerName.of("ann");
-    private static final PeerName BEN = PeerName.of("ben");
+    private static final PeerName ANN = new PeerName("ann");
+    private static final PeerName BEN = new PeerName("ben");
 
     private final AtomicLong nanos = new AtomicLong();
     private final PeerMemory memory = new PeerMemory(nanos::get);

@@ -2,10 +2,10 @@ package dev.fileswarm.tracker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +33,7 @@ class RenewalsOnGivenStoreTest {
             for (int i = 0; i < PEERS; i++) {
                 TestPeer peer = TestPeer.registered(one.api(), "p" + (i * 37 % PEERS));
                 peers.add(toBeRenewedAtOnce(
-                        one.bean(PeerStore.class).find(PeerName.of(peer.name())).orElseThrow()));
+                        one.bean(PeerStore.class).find(new PeerName(peer.name())).orElseThrow()));
             }
             Random random = new Random(1);
             for (int round = 1; round <= ROUNDS; round++) {

@@ -3,12 +3,12 @@ package dev.fileswarm.tracker.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ class RenewalsTest {
     private final TestTracker tracker = TestTracker.shared();
     private final Peers peers = tracker.bean(Peers.class);
     private final TestPeer ann = TestPeer.registered(tracker.api(), TestPeer.freshName("ann"));
-    private final PeerName name = PeerName.of(ann.name());
+    private final PeerName name = new PeerName(ann.name());
     private final CallerSession session = Tokens.sessionOf(ann.token());
 
     private PeerDocument stored() {

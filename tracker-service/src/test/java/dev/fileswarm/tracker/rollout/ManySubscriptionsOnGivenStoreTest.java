@@ -2,11 +2,11 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ class ManySubscriptionsOnGivenStoreTest extends RolloutFixture {
         start(1, Map.of());
         SubscriptionStore store = tracker().bean(SubscriptionStore.class);
         List<Membership> members = IntStream.range(0, MEMBERS)
-                .mapToObj(_ -> new Membership(PeerName.of(TestPeer.freshName("many")), Instant.EPOCH))
+                .mapToObj(_ -> new Membership(new PeerName(TestPeer.freshName("many")), Instant.EPOCH))
                 .toList();
         try {
             members.forEach(member -> store.save(SubscriptionsDocument.of(member, subscriptionsOf(member))));

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
@@ -11,7 +12,6 @@ import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -200,7 +200,7 @@ class RolloutsTest extends RolloutFixture {
                 null,
                 null,
                 null);
-        String member = Membership.of(tracker().bean(Peers.class).known(PeerName.of(web.name())))
+        String member = Membership.of(tracker().bean(Peers.class).known(new PeerName(web.name())))
                 .text();
         tracker()
                 .bean(ReportStore.class)
@@ -257,7 +257,7 @@ class RolloutsTest extends RolloutFixture {
         rollout.report(web, "live");
         ReportStore reports = tracker().bean(ReportStore.class);
         ReportDocument kept = reports.about(modelId()).getFirst();
-        Membership gone = new Membership(PeerName.of(TestPeer.freshName("gone")), Instant.EPOCH);
+        Membership gone = new Membership(new PeerName(TestPeer.freshName("gone")), Instant.EPOCH);
         String removedTag = ann.name() + "/removed:latest";
         reports.saveAll(List.of(
                 new ReportDocument(kept.rollout(), gone.text(), kept.report(), kept.updatedAt()),
@@ -425,7 +425,7 @@ class RolloutsTest extends RolloutFixture {
     }
 
     private TagId modelId() {
-        return TagId.of(PeerName.of(ann.name()), "model", "latest");
+        return TagId.of(new PeerName(ann.name()), "model", "latest");
     }
 
     /** Ann's rollouts in a list. */

@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.rollout;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.fleet.subscription.state.Action;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.ConsumerView;
@@ -16,6 +15,7 @@ import dev.fileswarm.agent.fleet.subscription.state.Target;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.Reference;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -4,11 +4,11 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagMove;
 import dev.fileswarm.tracker.artifact.TestTags;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -184,7 +184,7 @@ final class SimulatedTracker {
 
     private static PeerInfo peer(String name, boolean online, boolean inCanaryGroup, Instant seenAt) {
         return new PeerInfo(
-                PeerName.of(name),
+                new PeerName(name),
                 null,
                 online,
                 Instant.EPOCH,

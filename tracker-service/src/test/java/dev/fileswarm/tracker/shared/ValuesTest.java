@@ -3,6 +3,8 @@ package dev.fileswarm.tracker.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.protocol.InvalidValue;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +31,11 @@ class ValuesTest {
 
     @Test
     void a_map_of_another_length_or_with_bits_past_its_end_is_refused() {
-        assertThatThrownBy(() -> ChunkMap.of(9, new byte[1])).isInstanceOf(InvalidValue.OfChunkMap.class);
-        assertThatThrownBy(() -> ChunkMap.of(9, new byte[3])).isInstanceOf(InvalidValue.OfChunkMap.class);
-        assertThatThrownBy(() -> ChunkMap.of(9, new byte[] {0, 1})).isInstanceOf(InvalidValue.OfChunkMap.class);
-        assertThatThrownBy(() -> ChunkMap.ofText(9, "!!!")).isInstanceOf(InvalidValue.OfChunkMap.class);
-        assertThatThrownBy(() -> ChunkMap.ofText(9, "A".repeat(1_000_000))).isInstanceOf(InvalidValue.OfChunkMap.class);
+        assertThatThrownBy(() -> ChunkMap.of(9, new byte[1])).isExactlyInstanceOf(InvalidValue.class);
+        assertThatThrownBy(() -> ChunkMap.of(9, new byte[3])).isExactlyInstanceOf(InvalidValue.class);
+        assertThatThrownBy(() -> ChunkMap.of(9, new byte[] {0, 1})).isExactlyInstanceOf(InvalidValue.class);
+        assertThatThrownBy(() -> ChunkMap.ofText(9, "!!!")).isExactlyInstanceOf(InvalidValue.class);
+        assertThatThrownBy(() -> ChunkMap.ofText(9, "A".repeat(1_000_000))).isExactlyInstanceOf(InvalidValue.class);
     }
 
     @Test
@@ -51,13 +53,13 @@ class ValuesTest {
         assertThat(Cursor.OFFERS.key(text)).isEqualTo("grün\0x");
         assertThat(Cursor.OFFERS.key(null)).isNull();
         for (String bad : List.of("", "!", "gA", "e30", text + "!", "A".repeat(5_000), Cursor.PEERS.behind("x")))
-            assertThatThrownBy(() -> Cursor.OFFERS.key(bad)).isInstanceOf(InvalidValue.OfCursor.class);
+            assertThatThrownBy(() -> Cursor.OFFERS.key(bad)).isExactlyInstanceOf(InvalidValue.class);
     }
 
     @Test
     void names_that_differ_in_case_alone_are_equal() {
-        assertThat(PeerName.of("Ann")).isEqualTo(PeerName.of("aNN")).hasSameHashCodeAs(PeerName.of("ann"));
-        assertThat(PeerName.of("Ann").text()).isEqualTo("Ann");
-        assertThatThrownBy(() -> PeerName.of(null)).isInstanceOf(InvalidValue.OfPeerName.class);
+        assertThat(new PeerName("Ann")).isEqualTo(new PeerName("aNN")).hasSameHashCodeAs(new PeerName("ann"));
+        assertThat(new PeerName("Ann").value()).isEqualTo("Ann");
+        assertThatThrownBy(() -> new PeerName(null)).isInstanceOf(InvalidValue.OfPeerName.class);
     }
 }

@@ -2,20 +2,20 @@ package dev.fileswarm.tracker.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AnnouncementBatchTest {
-    private static final ContentId CONTENT = ContentId.of("ab".repeat(32) + "-1000");
+    private static final ContentId CONTENT = ContentId.parse("ab".repeat(32) + "-1000");
     private static final Instant NOW = Instant.ofEpochMilli(1_790_000_000_000L);
 
     private static HoldingDocument holding(long epoch, long sequence, boolean held) {
-        Stamp stamp = new Stamp(new Membership(PeerName.of("ann"), NOW), epoch, sequence);
+        Stamp stamp = new Stamp(new Membership(new PeerName("ann"), NOW), epoch, sequence);
         return HoldingDocument.of(stamp, new Announcement(CONTENT, held ? ChunkMap.complete(1) : null), NOW);
     }
 

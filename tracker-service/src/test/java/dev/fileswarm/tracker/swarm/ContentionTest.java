@@ -3,6 +3,8 @@ package dev.fileswarm.tracker.swarm;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestContents;
@@ -14,8 +16,6 @@ import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -258,11 +258,11 @@ class ContentionTest {
                 tracker().bean(Contents.class),
                 tracker().bean(Limits.class),
                 Clock.systemUTC());
-        PeerInfo announcer = tracker().bean(Peers.class).known(PeerName.of(ann.name()));
+        PeerInfo announcer = tracker().bean(Peers.class).known(new PeerName(ann.name()));
 
         announcements.announce(
                 new Stamp(Membership.of(announcer), 1, 1),
-                List.of(new Announcement(ContentId.of(early), ChunkMap.complete(3))),
+                List.of(new Announcement(ContentId.parse(early), ChunkMap.complete(3))),
                 true);
 
         tracker().api().get("/api/v1/contents/" + early).is(404);
@@ -272,7 +272,7 @@ class ContentionTest {
     @Test
     void the_later_epoch_wins_when_a_peers_first_two_full_announcements_race() {
         TestPeer ann = peer("ann");
-        Membership member = Membership.of(tracker().bean(Peers.class).known(PeerName.of(ann.name())));
+        Membership member = Membership.of(tracker().bean(Peers.class).known(new PeerName(ann.name())));
         Stamp earlier = new Stamp(member, 1, 1);
         Stamp later = new Stamp(member, 2, 1);
         FullAnnouncements marks = tracker().bean(FullAnnouncements.class);

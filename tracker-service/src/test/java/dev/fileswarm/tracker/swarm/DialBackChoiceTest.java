@@ -2,7 +2,7 @@ package dev.fileswarm.tracker.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.tracker.shared.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.swarm.DialBackChoice.Candidate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DialBackChoiceTest {
-    private static final Candidate LAPTOP = new Candidate(PeerName.of("laptop"), true, true);
-    private static final Candidate SERVER = new Candidate(PeerName.of("rack"), false, true);
-    private static final Candidate PARTIAL = new Candidate(PeerName.of("partial"), false, false);
+    private static final Candidate LAPTOP = new Candidate(new PeerName("laptop"), true, true);
+    private static final Candidate SERVER = new Candidate(new PeerName("rack"), false, true);
+    private static final Candidate PARTIAL = new Candidate(new PeerName("partial"), false, false);
     private static final List<Candidate> ALL = List.of(LAPTOP, SERVER, PARTIAL);
 
     private Instant now = Instant.EPOCH;
@@ -51,10 +51,10 @@ class DialBackChoiceTest {
     @Test
     void few_of_many_closed_holders_are_asked_and_a_complete_one_first() {
         List<Candidate> many = IntStream.range(0, 40)
-                .mapToObj(i -> new Candidate(PeerName.of("host" + i), true, i == 39))
+                .mapToObj(i -> new Candidate(new PeerName("host" + i), true, i == 39))
                 .toList();
         List<PeerName> asked = new ArrayList<>(choose(many, 0));
-        assertThat(asked).hasSize(DialBackChoice.MAX_AT_ONCE).startsWith(PeerName.of("host39"));
+        assertThat(asked).hasSize(DialBackChoice.MAX_AT_ONCE).startsWith(new PeerName("host39"));
 
         for (int poll = 0; poll < 10; poll++) asked.addAll(choose(many, 0));
         assertThat(asked).hasSize(DialBackChoice.MAX_WITHOUT_STALL).doesNotHaveDuplicates();

@@ -2,8 +2,8 @@ package dev.fileswarm.tracker.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ class LastStoredTest {
     private final LastStored last = new LastStored(100);
 
     private static Stamp stamp(long since, long epoch, long sequence) {
-        return new Stamp(new Membership(PeerName.of("ann"), Instant.ofEpochMilli(since)), epoch, sequence);
+        return new Stamp(new Membership(new PeerName("ann"), Instant.ofEpochMilli(since)), epoch, sequence);
     }
 
     private void store(Stamp stamp) {
@@ -63,7 +63,7 @@ class LastStoredTest {
     @Test
     void it_is_bounded() {
         for (int peer = 0; peer < 20; peer++) {
-            Membership member = new Membership(PeerName.of("p" + peer), Instant.EPOCH);
+            Membership member = new Membership(new PeerName("p" + peer), Instant.EPOCH);
             LastStored.Series series = last.begin(new Stamp(member, 1, 1));
             List<HoldingStore.Present> stored = new java.util.ArrayList<>();
             for (int i = 0; i < 50; i++) stored.add(new HoldingStore.Present("id" + i, peer + "/" + i, false));

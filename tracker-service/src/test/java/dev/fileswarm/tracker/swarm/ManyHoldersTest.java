@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ class ManyHoldersTest {
         tracker.bean(HoldingStore.class).walk(content, all::add);
         assertThat(all)
                 .singleElement()
-                .satisfies(left -> assertThat(left.peerName().text()).isEqualToIgnoringCase(ann.name()));
+                .satisfies(left -> assertThat(left.peerName().value()).isEqualToIgnoringCase(ann.name()));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -114,7 +114,7 @@ class ManyHoldersTest {
         tracker.bean(HoldingStore.class).insertAll(away);
         List<String> asked = tracker.bean(Listening.class).asked;
         asked.clear();
-        tracker.bean(OnlineHolderCounts.class).online(List.of(ContentId.of(content)), Sight.EVERYTHING);
+        tracker.bean(OnlineHolderCounts.class).online(List.of(ContentId.parse(content)), Sight.EVERYTHING);
         assertThat(asked).containsSubsequence("holders", "who is online", "holders");
     }
 
@@ -134,7 +134,7 @@ class ManyHoldersTest {
     }
 
     private static HoldingDocument holding(String content, String peer) {
-        Stamp stamp = new Stamp(new Membership(PeerName.of(peer), Instant.ofEpochMilli(1_790_000_000_000L)), 1, 1);
-        return HoldingDocument.of(stamp, new Announcement(ContentId.of(content), ChunkMap.complete(20)), Instant.EPOCH);
+        Stamp stamp = new Stamp(new Membership(new PeerName(peer), Instant.ofEpochMilli(1_790_000_000_000L)), 1, 1);
+        return HoldingDocument.of(stamp, new Announcement(ContentId.parse(content), ChunkMap.complete(20)), Instant.EPOCH);
     }
 }

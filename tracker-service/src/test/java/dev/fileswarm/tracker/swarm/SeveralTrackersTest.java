@@ -2,12 +2,12 @@ package dev.fileswarm.tracker.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class SeveralTrackersTest {
         assertThat(listed(others, content)).isTrue();
         announce(others, 5, SwarmTest.holds(content, 20, 1));
         assertThat(held(ours, content)).isOne();
-        String pair = HoldingDocument.pairOf(PeerName.of(ann.name()), ContentId.of(content));
+        String pair = HoldingDocument.pairOf(new PeerName(ann.name()), ContentId.parse(content));
         assertThat(one.bean(HoldingStore.class).all(List.of(pair)))
                 .as("what is older is removed, whoever stored it")
                 .hasSize(1);

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.swarm;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
@@ -10,7 +11,6 @@ import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -327,7 +327,7 @@ class SwarmTest {
         TestPeer ann = peer("ann");
         String content = TestContents.ofChunks(3);
         // A sign-out or a backup just after an announcement keeps its mark, but not the epoch on the peer's record.
-        Membership member = Membership.of(tracker().bean(Peers.class).known(PeerName.of(ann.name())));
+        Membership member = Membership.of(tracker().bean(Peers.class).known(new PeerName(ann.name())));
         tracker().bean(FullAnnouncements.class).raise(new Stamp(member, 9_000, 1));
 
         assertThat(announce(ann, full(5, 1, complete(content))).is(200).text("epoch"))

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.shared.ChunkMap;
-import dev.fileswarm.tracker.shared.ContentId;
-import dev.fileswarm.tracker.shared.PeerName;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
@@ -78,10 +78,10 @@ class YoungSwarmTest {
     }
 
     private static HoldingDocument holding(String content, String peer) {
-        Stamp stamp = new Stamp(new Membership(PeerName.of(peer), Instant.ofEpochMilli(1_790_000_000_000L)), 1, 1);
+        Stamp stamp = new Stamp(new Membership(new PeerName(peer), Instant.ofEpochMilli(1_790_000_000_000L)), 1, 1);
         byte[] map = new byte[3];
         map[0] = 1;
-        Announcement announcement = new Announcement(ContentId.of(content), ChunkMap.of(20, map));
+        Announcement announcement = new Announcement(ContentId.parse(content), ChunkMap.of(20, map));
         return HoldingDocument.of(stamp, announcement, Instant.EPOCH);
     }
 }

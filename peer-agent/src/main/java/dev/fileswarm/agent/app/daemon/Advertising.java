@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.tracker.Lease;
 import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.protocol.name.PeerName;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the parts that tell the tracker where this agent can be reached. Thread-safe. */

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.model.AgentVersion;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
@@ -73,6 +72,7 @@ import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.BindException;

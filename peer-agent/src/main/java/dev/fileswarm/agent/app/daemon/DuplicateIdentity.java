@@ -2,13 +2,13 @@ package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transport.Dialer;
 import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.transport.LinkHandler;
 import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.Session;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

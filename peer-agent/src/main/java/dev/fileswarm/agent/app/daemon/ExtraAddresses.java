@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.tracker.Lease;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.fleet.rollout.Rollouts;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.service.SourceProblem;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

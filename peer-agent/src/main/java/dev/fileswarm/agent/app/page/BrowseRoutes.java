@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.tree.TreeDiff;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.AgentException;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

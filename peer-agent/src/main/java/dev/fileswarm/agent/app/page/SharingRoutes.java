@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

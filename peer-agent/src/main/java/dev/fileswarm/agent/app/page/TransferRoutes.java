@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
@@ -17,6 +15,8 @@ import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.service.Transports;
 import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.base.model;
 
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.base.model;
 
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
 import java.util.Arrays;
 
 /**

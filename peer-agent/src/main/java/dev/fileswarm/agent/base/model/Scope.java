@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.base.model;
 
+import dev.fileswarm.protocol.content.Digest;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;

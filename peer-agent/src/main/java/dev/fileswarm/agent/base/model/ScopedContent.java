@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.base.model;
 
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import org.jspecify.annotations.NullMarked;
 
 /** A content as part of a scope. The same bytes in two scopes are fetched and stored separately. */

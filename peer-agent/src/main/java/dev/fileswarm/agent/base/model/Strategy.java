@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.base.model;
 
+import static dev.fileswarm.protocol.InvalidValue.quote;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -119,13 +121,13 @@ public record Strategy(
 
     private static void requireSize(String what, @Nullable String size) {
         if (size == null || SIZE.matcher(size).matches()) return;
-        throw new IllegalArgumentException("invalid " + what + " size " + Reference.quote(size)
+        throw new IllegalArgumentException("invalid " + what + " size " + quote(size)
                 + ": expected a number of machines from 1 to 999999, or a percentage from 1% to 100%");
     }
 
     private static String requireGroup(String group) {
         if (GROUP.matcher(group).matches()) return group;
-        throw new IllegalArgumentException("invalid group " + Reference.quote(group)
+        throw new IllegalArgumentException("invalid group " + quote(group)
                 + ": expected @ and 1 to 32 letters, digits, '.', '_' or '-'");
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The words of the field as types: content ids, layouts, chunks, runs of blocks, peers and their keys.
+ * The value types that only the agent needs. Those that it shares with the tracker are in the protocol module.
  *
  * <p>Values only. Knows no socket, file or clock; every other package may use it.
  */

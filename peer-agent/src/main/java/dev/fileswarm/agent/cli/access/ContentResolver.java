@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.access;
 
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.LookupService.OfferedFile;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Tilde;
@@ -14,6 +12,8 @@ import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.RepositoryPattern;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.MirrorOptions;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.app.daemon.OwnSigner;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.home.SessionFile;
@@ -17,6 +16,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProbe;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.agent.tracker.TrackerProxy;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

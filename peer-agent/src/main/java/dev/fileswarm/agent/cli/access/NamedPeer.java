@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.access;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.agent.tracker.TrackerUnreachableException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

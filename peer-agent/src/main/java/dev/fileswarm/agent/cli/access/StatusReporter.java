@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.app.daemon.Agent;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.home;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;

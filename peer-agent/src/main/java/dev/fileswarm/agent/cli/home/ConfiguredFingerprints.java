@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.home;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.cli.home;
 
 import dev.fileswarm.agent.app.daemon.KnownCluster;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

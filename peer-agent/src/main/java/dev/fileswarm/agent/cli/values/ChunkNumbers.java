@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.values;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;

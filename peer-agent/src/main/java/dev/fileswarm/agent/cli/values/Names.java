@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.values;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.protocol.name.PeerName;
 
 /** Reads the names of peers from the command line. */
 public final class Names {

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.values;
 
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;

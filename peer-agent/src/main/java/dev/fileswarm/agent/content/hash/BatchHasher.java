@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.content.hash;
 
-import static dev.fileswarm.agent.base.model.ChunkLayout.BLOCK_BYTES;
+import static dev.fileswarm.protocol.content.ChunkLayout.BLOCK_BYTES;
 
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

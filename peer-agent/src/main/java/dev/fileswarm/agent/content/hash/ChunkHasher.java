@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.content.hash;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.hash.HashUnits.ChunkPart;
 import dev.fileswarm.agent.content.hash.HashUnits.Unit;
 import dev.fileswarm.agent.content.hash.HashUnits.WholeChunks;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 
 /**

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.hash;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.Optional;
 
 /**

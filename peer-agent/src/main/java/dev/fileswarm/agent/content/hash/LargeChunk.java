@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.hash;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.Digest;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A chunk of which several threads hash subtrees; the last of them puts the roots together. */

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.content.hash;
 
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.Digest;
 import org.jspecify.annotations.NullMarked;
 
 /** Computes a Merkle root from leaves that arrive in order, keeping one node per level. Not thread-safe. */

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.store;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.content.store;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.FileStamp;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.content.store;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.Manifests;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.store;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.Digest;
 import java.util.BitSet;
 
 /**

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.store;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.Digest;
 
 /**
  * Where things stand in the map of an unfinished file.

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkIndex;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.store;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.FileStamp;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.Optional;
 

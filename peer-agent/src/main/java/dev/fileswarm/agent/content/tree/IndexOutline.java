@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.tree;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.tree.IndexReader.Position;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.BitSet;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.content.tree;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.hash.MerkleTree;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.tree;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;

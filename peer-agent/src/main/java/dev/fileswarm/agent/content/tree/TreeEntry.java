@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.content.tree;
 
-import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 
 /** One entry of an index. The root folder has none. */
 public sealed interface TreeEntry {

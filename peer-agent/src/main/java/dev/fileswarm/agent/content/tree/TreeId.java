@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.content.tree;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.StreamHasher;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.hook;
 
-import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;

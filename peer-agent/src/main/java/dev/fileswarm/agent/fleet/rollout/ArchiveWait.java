@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.fleet.rollout;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutsService.WatchListener;
 import dev.fileswarm.agent.service.SourceProblem;
@@ -10,6 +7,9 @@ import dev.fileswarm.agent.service.WatchRequest;
 import dev.fileswarm.agent.service.WatchResult;
 import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

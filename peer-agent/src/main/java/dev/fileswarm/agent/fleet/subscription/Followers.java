@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.fleet.subscription.archive.Archiver;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
 import dev.fileswarm.agent.fleet.subscription.follow.Follower;
 import dev.fileswarm.agent.fleet.subscription.worker.FolderWorker;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.name.TagPattern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.subscription;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
@@ -17,6 +16,7 @@ import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.artifact.VersionProof;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerLoop;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.model.Health;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.fleet.subscription.archive.Archiver;
 import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
@@ -17,6 +16,7 @@ import dev.fileswarm.agent.tracker.SubscriberReport;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

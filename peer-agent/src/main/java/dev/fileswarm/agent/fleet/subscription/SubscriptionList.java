@@ -1,9 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
@@ -14,6 +12,8 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.subscription.archive.Archiver;
 import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
@@ -20,6 +17,9 @@ import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

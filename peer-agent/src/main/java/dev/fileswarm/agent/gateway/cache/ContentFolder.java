@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.gateway.cache;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.hash.ChunkHasher;
@@ -11,6 +8,9 @@ import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,5 @@
 package dev.fileswarm.agent.gateway.cache;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
@@ -13,6 +9,10 @@ import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

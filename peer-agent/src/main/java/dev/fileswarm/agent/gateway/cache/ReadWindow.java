@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.gateway.cache;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
@@ -10,6 +8,8 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ResolvedVersion;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

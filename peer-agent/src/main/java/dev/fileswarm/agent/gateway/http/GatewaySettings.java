@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.MirrorOptions;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;

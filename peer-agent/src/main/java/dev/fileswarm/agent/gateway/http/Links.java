@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.LinkRequest;
 import dev.fileswarm.agent.service.SignedLink;
 import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.Spellings;
@@ -15,6 +14,7 @@ import dev.fileswarm.agent.tracker.OfferFilter;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactTag;
@@ -15,6 +12,9 @@ import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

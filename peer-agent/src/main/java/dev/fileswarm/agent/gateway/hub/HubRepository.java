@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.protocol.name.ArtifactName;
 import java.util.Locale;
 import java.util.regex.Pattern;
 

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.base.model.Digest;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.protocol.name.ArtifactName;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

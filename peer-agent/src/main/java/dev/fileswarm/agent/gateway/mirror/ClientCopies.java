@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.gateway.cache.IncomingFiles;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.gateway.cache.IncomingFile;
 import dev.fileswarm.agent.gateway.cache.IncomingFiles;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

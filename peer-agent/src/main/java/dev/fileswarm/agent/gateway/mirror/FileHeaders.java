@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubFile;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.service.MirrorOptions;
 import dev.fileswarm.agent.sharing.artifact.MirrorSignatures;
 import dev.fileswarm.agent.tracker.MirrorRecordClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.sharing.artifact.MirrorSignatures;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.MirrorRecordClient;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

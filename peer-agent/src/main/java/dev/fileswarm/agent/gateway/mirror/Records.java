@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentException;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.MirrorSignatures;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.MirrorRecordClient;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.DirectoryStream;

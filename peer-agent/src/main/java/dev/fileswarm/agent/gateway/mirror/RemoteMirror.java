@@ -2,7 +2,6 @@ package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.peer.wire.MirrorFrame;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.chat;
 
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 
 /** Hears what happens on private links. Called on links' readers and on callers' threads, without any lock held. */
 public interface ChatListener {

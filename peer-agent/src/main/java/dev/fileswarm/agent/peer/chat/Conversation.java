@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.chat;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.wire.PrivateText;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.chat;
 
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 
 /** A private link that is open. */

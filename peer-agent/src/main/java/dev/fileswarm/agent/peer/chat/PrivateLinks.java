@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.peer.chat;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.chat.ChatException.Reason;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.PrivateText;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.delta;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.peer.delta;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

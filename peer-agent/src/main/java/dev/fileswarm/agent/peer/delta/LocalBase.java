@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.peer.delta;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import java.util.Optional;
 

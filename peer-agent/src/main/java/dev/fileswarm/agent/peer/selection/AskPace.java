@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 
 /**
  * Has one download ask no faster than its agent may receive. To read slowly is not enough: what is asked for is sent until the

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.protocol.content.BlockRun;
 
 /** A run that was asked from a peer and has not come whole yet. */
 final class OpenAsk {

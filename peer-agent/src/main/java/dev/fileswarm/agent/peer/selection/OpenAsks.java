@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.BlockRun;
+import dev.fileswarm.protocol.content.BlockRun;
 import java.util.ArrayList;
 import java.util.List;
 

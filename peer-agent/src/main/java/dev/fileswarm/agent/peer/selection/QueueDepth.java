@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 
 /**
  * How many bytes to have asked from one peer: what its rate brings in the delay between asking and receiving, twice over so that

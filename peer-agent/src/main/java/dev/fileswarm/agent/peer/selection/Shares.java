@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

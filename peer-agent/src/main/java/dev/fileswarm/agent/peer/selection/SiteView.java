@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;

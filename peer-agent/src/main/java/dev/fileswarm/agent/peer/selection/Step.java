@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.selection;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.name.PeerName;
 
 /** Something that the selection wants done: a run asked for, or no longer wanted. {@code ask} numbers are never reused. */
 public sealed interface Step {

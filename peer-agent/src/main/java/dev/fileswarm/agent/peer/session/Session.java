@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.peer.session;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.peer.wire.AcceptCompression;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Busy;
@@ -33,6 +30,9 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.Suggest;
 import dev.fileswarm.agent.peer.wire.WireException;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.transport.Dialer;
 import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.wire.CloseReason;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

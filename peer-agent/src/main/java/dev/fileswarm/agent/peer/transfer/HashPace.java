@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
+import dev.fileswarm.protocol.content.Digest;
 
 /**
  * How much of its line a peer gives to chunk hashes when many newcomers ask at once. Those of a large file are as long as half a chunk:

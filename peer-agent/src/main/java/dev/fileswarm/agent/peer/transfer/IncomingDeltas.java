@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.peer.delta.DeltaDecoder;
 import dev.fileswarm.agent.peer.delta.LocalBase;
 import dev.fileswarm.agent.peer.wire.Blocks;
@@ -10,6 +7,9 @@ import dev.fileswarm.agent.peer.wire.DeltaBase;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.WireException;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;

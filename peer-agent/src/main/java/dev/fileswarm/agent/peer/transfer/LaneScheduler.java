@@ -2,11 +2,11 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static dev.fileswarm.agent.peer.transfer.TcpLanes.Direction.INBOUND;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.peer.session.Session;
 import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.Route;
+import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.delta.ZstdLibrary;
 import dev.fileswarm.agent.peer.wire.AcceptCompression;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.peer.wire.CompressedBlocks;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.WireException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.Goodbye;
 import dev.fileswarm.agent.peer.wire.MirrorFrame;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

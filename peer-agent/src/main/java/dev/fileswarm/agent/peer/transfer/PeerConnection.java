@@ -1,12 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.session.Action;
@@ -33,6 +28,11 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.Route;
 import dev.fileswarm.agent.peer.wire.Suggest;
 import dev.fileswarm.agent.peer.wire.WireException;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

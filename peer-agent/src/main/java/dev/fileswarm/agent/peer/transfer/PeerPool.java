@@ -1,10 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
@@ -19,6 +16,9 @@ import dev.fileswarm.agent.peer.wire.Hello;
 import dev.fileswarm.agent.peer.wire.MirrorFrame;
 import dev.fileswarm.agent.peer.wire.PrivateText;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.wire.CloseReason;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 
 /** There is no link to a peer, and why; the message is for people. */

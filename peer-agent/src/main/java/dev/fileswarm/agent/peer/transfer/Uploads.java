@@ -1,10 +1,5 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Digest;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.wire.Blocks;
@@ -16,6 +11,11 @@ import dev.fileswarm.agent.peer.wire.Have;
 import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 
 /** Asks what the receiver holds of a content and to be told when that changes, or ends this and says why. */
 public record Follow(ContentId content, Wish wish) implements Frame {

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.Digest;
 
 /**
  * The hashes that were asked for, all of them.

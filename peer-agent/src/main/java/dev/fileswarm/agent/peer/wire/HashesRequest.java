@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ContentId;
 
 /**
  * Asks for hashes of a content's chunks, or of one chunk's blocks.

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.protocol.content.Digest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;

@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.peer.transfer.ActiveUpload;
 import dev.fileswarm.agent.service.OldVersion;
 import dev.fileswarm.agent.tracker.Archive;
@@ -12,6 +9,9 @@ import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.Subscriber;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Optional;

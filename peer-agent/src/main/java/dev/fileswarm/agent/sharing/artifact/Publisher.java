@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.AgentException;
@@ -16,6 +14,8 @@ import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.TagHistory;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.peer.transfer.ActiveUpload;
 import dev.fileswarm.agent.service.TreeRequest;
@@ -13,6 +11,8 @@ import dev.fileswarm.agent.tracker.Subscriber;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentException;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.name.Reference;
 
 /** Refuses a strategy that the cluster would ignore, or could not begin. Thread-safe. */
 final class StrategyCheck {

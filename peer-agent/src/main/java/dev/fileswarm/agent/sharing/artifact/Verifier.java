@@ -1,9 +1,6 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -12,6 +9,9 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.AgentException;
@@ -11,6 +9,8 @@ import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

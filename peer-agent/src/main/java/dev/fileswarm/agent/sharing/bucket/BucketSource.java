@@ -1,11 +1,6 @@
 package dev.fileswarm.agent.sharing.bucket;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
@@ -14,6 +9,11 @@ import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;

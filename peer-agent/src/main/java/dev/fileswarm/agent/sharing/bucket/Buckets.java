@@ -2,15 +2,15 @@ package dev.fileswarm.agent.sharing.bucket;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BucketAccess;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

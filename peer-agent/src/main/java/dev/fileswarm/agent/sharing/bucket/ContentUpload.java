@@ -1,9 +1,5 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.hash.UnprovenException;
@@ -11,6 +7,10 @@ import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

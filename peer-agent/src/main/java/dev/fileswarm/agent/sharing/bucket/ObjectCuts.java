@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.sharing.bucket;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.Digest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.sharing.connectivity;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.service.AgentException;
@@ -17,6 +14,9 @@ import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.Subscriber;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;

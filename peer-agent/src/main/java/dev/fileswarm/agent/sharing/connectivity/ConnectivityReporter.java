@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.connectivity;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.tracker.Lease;
 import dev.fileswarm.agent.tracker.MemberClient;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.name.PeerName;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.sharing.connectivity;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transfer.PeerUnavailableException;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.offer;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.offer;
 
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -13,6 +11,8 @@ import dev.fileswarm.agent.tracker.OfferResult;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

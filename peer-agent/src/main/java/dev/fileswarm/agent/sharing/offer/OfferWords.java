@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.offer;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.offer;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.service.AgentEvent;
@@ -15,6 +14,7 @@ import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.swarm.serve.SharedFolder;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;

@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.sharing.offer;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
@@ -13,6 +10,9 @@ import dev.fileswarm.agent.swarm.serve.SharedFilesListener;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
 import dev.fileswarm.agent.tracker.Announcer;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

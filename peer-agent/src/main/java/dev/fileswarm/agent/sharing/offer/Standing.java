@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.offer;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.sharing.people.AgentLog;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.people;
 
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transfer.Carried;
 import dev.fileswarm.agent.peer.transfer.PoolListener;
@@ -9,6 +7,8 @@ import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeLines;
 import dev.fileswarm.agent.service.Transports;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.people;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.tracker.PeopleClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.chat.ChatException;
@@ -22,6 +21,7 @@ import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.PeopleClient;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.people;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.transfer.PoolListener;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.tracker.FeedEvent;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.tracker.RetryListener;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerUnreachableException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.swarm.diagnosis;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.swarm.diagnosis;
 
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 
 /**
  * One linked peer, as measured in the last seconds.

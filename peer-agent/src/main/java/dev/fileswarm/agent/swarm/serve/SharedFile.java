@@ -1,10 +1,5 @@
 package dev.fileswarm.agent.swarm.serve;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.BlockHasher;
@@ -14,6 +9,11 @@ import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.agent.swarm.library.Hold;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Blocked;
 import dev.fileswarm.agent.service.BroadcastReport;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.sharing.people.Notices;
 import dev.fileswarm.agent.sharing.people.TableFile;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

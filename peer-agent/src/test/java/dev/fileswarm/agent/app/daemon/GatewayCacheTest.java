@@ -7,7 +7,6 @@ import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.gateway.http.GatewaySettings;
@@ -15,6 +14,7 @@ import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.OfferRequest;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

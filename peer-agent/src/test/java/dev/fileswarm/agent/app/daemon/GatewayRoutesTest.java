@@ -5,12 +5,12 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.gateway.http.Exchange;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.ByteArrayInputStream;
 import java.net.Socket;
 import java.net.http.HttpRequest;

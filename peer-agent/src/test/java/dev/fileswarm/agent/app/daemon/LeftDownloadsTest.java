@@ -3,8 +3,6 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.DownloadEntry;
 import dev.fileswarm.agent.peer.transfer.Await;
@@ -16,6 +14,8 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.NoticeEntry;
 import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

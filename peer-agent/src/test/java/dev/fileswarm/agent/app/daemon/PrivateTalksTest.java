@@ -3,7 +3,6 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
@@ -15,6 +14,7 @@ import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

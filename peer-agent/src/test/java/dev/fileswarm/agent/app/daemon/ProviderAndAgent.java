@@ -2,7 +2,6 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transfer.Compression;
@@ -25,6 +24,7 @@ import dev.fileswarm.agent.tracker.Lease;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.service.FolderSettings;
@@ -17,6 +16,7 @@ import dev.fileswarm.agent.tracker.RetryListener;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.protocol.name.PeerName;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.fleet.attach.client.Attacher;
 import dev.fileswarm.agent.fleet.serving.Workload;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

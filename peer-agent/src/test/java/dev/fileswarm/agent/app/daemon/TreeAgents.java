@@ -2,7 +2,6 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.peer.transfer.Await;
@@ -16,6 +15,7 @@ import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.time.HandSetClock;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;

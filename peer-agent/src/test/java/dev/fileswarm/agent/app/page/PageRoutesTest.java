@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.protocol.content.ContentId;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
 import org.junit.jupiter.api.Test;
 
 class PieceMapTest {

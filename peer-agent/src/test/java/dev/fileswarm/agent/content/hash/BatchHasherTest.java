@@ -2,7 +2,7 @@ package dev.fileswarm.agent.content.hash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -63,7 +63,7 @@ class ContentHasherTest {
         byte[] expected = content.chunkHashes();
         for (int chunk = 0; chunk < some.chunkCount(); chunk++) {
             if (random.nextBoolean()) {
-                some.add(new dev.fileswarm.agent.base.model.ChunkIndex(chunk));
+                some.add(new dev.fileswarm.protocol.content.ChunkIndex(chunk));
             } else {
                 Arrays.fill(expected, chunk * Digest.BYTES, (chunk + 1) * Digest.BYTES, (byte) 0);
             }

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.content.hash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.content.hash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.fileswarm.agent.content.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.Digest;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Random;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.content.hash;
 import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;

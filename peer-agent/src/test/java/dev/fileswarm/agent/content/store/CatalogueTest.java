@@ -3,9 +3,9 @@ package dev.fileswarm.agent.content.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.TestContent;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

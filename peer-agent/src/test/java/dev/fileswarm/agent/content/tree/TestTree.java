@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.content.tree;
 
-import static dev.fileswarm.agent.base.model.ChunkLayout.BLOCK_BYTES;
+import static dev.fileswarm.protocol.content.ChunkLayout.BLOCK_BYTES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

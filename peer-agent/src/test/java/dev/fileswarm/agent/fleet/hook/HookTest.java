@@ -3,7 +3,7 @@ package dev.fileswarm.agent.fleet.hook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.Reference;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;

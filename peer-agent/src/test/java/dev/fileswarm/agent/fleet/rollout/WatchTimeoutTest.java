@@ -2,9 +2,6 @@ package dev.fileswarm.agent.fleet.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.service.Requirement;
 import dev.fileswarm.agent.service.RolloutsService;
@@ -20,6 +17,9 @@ import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

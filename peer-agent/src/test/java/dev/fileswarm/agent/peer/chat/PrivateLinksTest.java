@@ -3,10 +3,10 @@ package dev.fileswarm.agent.peer.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.PrivateText;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;

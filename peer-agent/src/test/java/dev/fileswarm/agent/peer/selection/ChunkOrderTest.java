@@ -2,7 +2,7 @@ package dev.fileswarm.agent.peer.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.peer.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

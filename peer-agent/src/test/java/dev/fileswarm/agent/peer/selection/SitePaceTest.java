@@ -2,8 +2,8 @@ package dev.fileswarm.agent.peer.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;

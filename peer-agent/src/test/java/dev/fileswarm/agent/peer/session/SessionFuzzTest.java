@@ -2,9 +2,6 @@ package dev.fileswarm.agent.peer.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.peer.wire.Busy;
 import dev.fileswarm.agent.peer.wire.Cancel;
 import dev.fileswarm.agent.peer.wire.CloseReason;
@@ -23,6 +20,9 @@ import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.Route;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.peer.delta.LocalBase;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;

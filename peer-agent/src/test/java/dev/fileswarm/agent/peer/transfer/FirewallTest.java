@@ -2,12 +2,12 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.transport.LaneListener;
 import dev.fileswarm.agent.peer.transport.Lanes;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

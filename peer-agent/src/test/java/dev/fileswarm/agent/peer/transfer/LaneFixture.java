@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transport.Lanes;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.Traffic;
 import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.peer.transport.tcp.TcpTransport;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.peer.transport.Traffic;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

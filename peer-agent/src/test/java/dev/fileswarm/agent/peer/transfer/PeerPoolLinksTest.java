@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.session.SessionTimes;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.tcp.RawTls;
@@ -16,6 +15,7 @@ import dev.fileswarm.agent.peer.wire.Hello;
 import dev.fileswarm.agent.peer.wire.Ping;
 import dev.fileswarm.agent.peer.wire.Pong;
 import dev.fileswarm.agent.peer.wire.PrivateText;
+import dev.fileswarm.protocol.name.PeerName;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;

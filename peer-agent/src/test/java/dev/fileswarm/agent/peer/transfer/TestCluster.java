@@ -2,9 +2,9 @@ package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.Grant;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
@@ -14,6 +12,8 @@ import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.peer.transport.tcp.TcpTransport;
 import dev.fileswarm.agent.peer.transport.udp.DatagramSettings;
 import dev.fileswarm.agent.peer.transport.udp.DatagramTransport;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

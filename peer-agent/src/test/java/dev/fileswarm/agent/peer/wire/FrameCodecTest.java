@@ -3,7 +3,7 @@ package dev.fileswarm.agent.peer.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;

@@ -2,10 +2,7 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.sharing.artifact.ArtifactHandover.TagAction;
 import dev.fileswarm.agent.sharing.artifact.ArtifactHandover.TagPlan;
 import dev.fileswarm.agent.tracker.Json;
@@ -14,6 +11,9 @@ import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.SuccessionClient;
 import dev.fileswarm.agent.tracker.TagHistory;
 import dev.fileswarm.agent.tracker.TestSigner;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.sharing.artifact;
 import static dev.fileswarm.agent.sharing.artifact.ArtifactAgents.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentException.Kind;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.service.PublishedVersion;
 import dev.fileswarm.agent.service.ResolvedVersion;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.base.model.BlockRun;
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.AgentException;
@@ -10,6 +8,8 @@ import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.NoAnnouncements;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

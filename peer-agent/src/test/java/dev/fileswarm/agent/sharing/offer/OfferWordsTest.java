@@ -3,9 +3,9 @@ package dev.fileswarm.agent.sharing.offer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.sharing.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.CallPolicy;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.tracker.FeedEvent;
 import dev.fileswarm.agent.tracker.RetryListener;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

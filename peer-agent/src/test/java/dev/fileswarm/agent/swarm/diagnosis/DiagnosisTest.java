@@ -2,9 +2,9 @@ package dev.fileswarm.agent.swarm.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements.Stage;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

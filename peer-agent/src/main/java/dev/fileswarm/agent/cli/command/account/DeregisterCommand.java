@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.account;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.Leaving;
 import dev.fileswarm.agent.cli.access.SignedOut;
 import dev.fileswarm.agent.cli.command.Command;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.account;
 
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.sharing.artifact.ArtifactHandover;
 import dev.fileswarm.agent.sharing.artifact.ArtifactReview;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.KnownCluster;
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.Trackers;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerInfo;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

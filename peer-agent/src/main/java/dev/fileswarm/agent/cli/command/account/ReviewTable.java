@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.tracker.ReaderList;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.account;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.cli.shell.ShellHost.Question;
 import dev.fileswarm.agent.cli.values.Ports;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

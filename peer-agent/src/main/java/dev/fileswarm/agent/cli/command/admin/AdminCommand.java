@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.admin;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Table;
@@ -12,6 +11,7 @@ import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.Invitation;
 import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

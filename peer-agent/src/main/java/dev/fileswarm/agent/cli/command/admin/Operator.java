@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.admin;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
@@ -16,6 +15,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerFeature;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.agent.tracker.TrackerUnreachableException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

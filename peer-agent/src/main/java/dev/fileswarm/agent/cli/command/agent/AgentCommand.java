@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.localapi.LocalApi;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
@@ -26,6 +25,7 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Member;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

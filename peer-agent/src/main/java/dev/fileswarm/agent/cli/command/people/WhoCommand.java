@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.people;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

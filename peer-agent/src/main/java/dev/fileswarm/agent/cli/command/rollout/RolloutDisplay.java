@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -15,6 +14,7 @@ import dev.fileswarm.agent.service.RolloutSnapshot.State;
 import dev.fileswarm.agent.tracker.Attachments;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -15,6 +14,7 @@ import dev.fileswarm.agent.service.WaitLimit;
 import dev.fileswarm.agent.service.WatchResult;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

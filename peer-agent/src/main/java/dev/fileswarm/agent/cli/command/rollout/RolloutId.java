@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 
 /** One move of a tag to a version. A later move of the tag has a higher counter. */
 public record RolloutId(PeerName owner, ArtifactName name, Reference.Tag tag, long version, long counter) {

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

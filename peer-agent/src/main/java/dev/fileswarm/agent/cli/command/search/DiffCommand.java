@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.search;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.search;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.tracker.Holder;
 import dev.fileswarm.agent.tracker.Holders;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
+import dev.fileswarm.protocol.content.ChunkIndex;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.search;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.ChunkNumbers;
 import dev.fileswarm.agent.tracker.Holders;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.search;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.LookupService.Offers;
 import dev.fileswarm.agent.tracker.OfferFilter;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

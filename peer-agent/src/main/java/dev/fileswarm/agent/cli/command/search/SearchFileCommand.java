@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.search;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.tracker.Holders;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

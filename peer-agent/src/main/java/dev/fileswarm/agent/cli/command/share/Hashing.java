@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.MissingPath;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileChangingException;
 import dev.fileswarm.agent.content.hash.HashedFile;
 import dev.fileswarm.agent.content.hash.MadeUpFileException;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

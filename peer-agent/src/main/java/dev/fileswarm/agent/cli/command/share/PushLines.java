@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.tracker.ReaderList;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

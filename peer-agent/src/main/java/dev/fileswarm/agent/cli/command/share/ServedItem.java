@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.service.AgentException;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
 import dev.fileswarm.agent.sharing.offer.StoredShares;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

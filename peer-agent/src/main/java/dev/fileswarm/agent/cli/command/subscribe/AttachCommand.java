@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -15,6 +14,7 @@ import dev.fileswarm.agent.fleet.serving.Workload;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

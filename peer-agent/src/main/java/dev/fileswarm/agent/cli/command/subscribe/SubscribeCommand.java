@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
@@ -21,6 +20,7 @@ import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.WaitLimit;
+import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

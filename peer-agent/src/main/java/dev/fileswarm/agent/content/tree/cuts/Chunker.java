@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.content.tree.cuts;
 
-import dev.fileswarm.agent.base.model.Digest;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

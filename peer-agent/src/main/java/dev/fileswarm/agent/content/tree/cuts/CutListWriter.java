@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.content.tree.cuts;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;

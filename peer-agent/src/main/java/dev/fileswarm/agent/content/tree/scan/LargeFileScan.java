@@ -1,8 +1,7 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import static dev.fileswarm.agent.base.model.ChunkLayout.BLOCK_BYTES;
+import static dev.fileswarm.protocol.content.ChunkLayout.BLOCK_BYTES;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.hash.Holes;
 import dev.fileswarm.agent.content.hash.Zeros;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.cuts.Chunker;
 import dev.fileswarm.agent.content.tree.cuts.Span;
 import dev.fileswarm.agent.content.tree.cuts.SpanReader;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.protocol.content.ContentId;
 import org.jspecify.annotations.Nullable;
 
 /**

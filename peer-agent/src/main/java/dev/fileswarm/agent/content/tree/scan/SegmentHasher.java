@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import static dev.fileswarm.agent.base.model.ChunkLayout.BLOCK_BYTES;
+import static dev.fileswarm.protocol.content.ChunkLayout.BLOCK_BYTES;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.hash.BatchHasher;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.Segment;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

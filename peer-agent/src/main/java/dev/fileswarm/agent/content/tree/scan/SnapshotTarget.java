@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.base.libc.PageCache;
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.store.BulkWriter;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.Writeback;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.content.tree.Segment;
 import dev.fileswarm.agent.content.tree.SymbolicLinks;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

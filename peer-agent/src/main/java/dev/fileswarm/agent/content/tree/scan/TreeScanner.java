@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ParallelMap;
@@ -14,6 +12,8 @@ import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.cuts.CutListWriter;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

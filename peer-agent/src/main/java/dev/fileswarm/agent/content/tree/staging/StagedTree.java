@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.content.tree.staging;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -22,6 +20,8 @@ import dev.fileswarm.agent.content.tree.SymbolicLinks;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

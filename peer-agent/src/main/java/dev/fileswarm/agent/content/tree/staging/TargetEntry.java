@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.content.tree.staging;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileChangingException;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.fleet.attach.client;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

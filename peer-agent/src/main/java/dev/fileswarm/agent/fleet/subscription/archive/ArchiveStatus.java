@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.archive;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

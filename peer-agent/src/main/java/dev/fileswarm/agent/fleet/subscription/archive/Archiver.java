@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.archive;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
@@ -20,6 +18,8 @@ import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.Reference;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.fleet.subscription.archive;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.subscription.folder.Changes;
 import dev.fileswarm.agent.fleet.subscription.folder.KeptVersions;
@@ -14,6 +12,8 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.Reference;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.base.model.Reference;
-import dev.fileswarm.agent.base.model.TagPattern;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.service.AbandonedFolder;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FolderSettings;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.sharing.artifact.VersionProof;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
 import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
 import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

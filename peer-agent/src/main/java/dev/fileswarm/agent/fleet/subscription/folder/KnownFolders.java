@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
@@ -12,6 +11,7 @@ import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

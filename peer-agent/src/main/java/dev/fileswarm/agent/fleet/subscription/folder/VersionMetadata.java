@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.sharing.artifact.Proofs;
 import dev.fileswarm.agent.sharing.artifact.VersionProof;
 import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
 import dev.fileswarm.agent.tracker.Json;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

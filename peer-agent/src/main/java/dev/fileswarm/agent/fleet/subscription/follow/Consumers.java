@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.follow;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.server.ChannelServer;
 import dev.fileswarm.agent.fleet.attach.server.Roster;
@@ -19,6 +18,7 @@ import dev.fileswarm.agent.fleet.subscription.worker.FolderWorker;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

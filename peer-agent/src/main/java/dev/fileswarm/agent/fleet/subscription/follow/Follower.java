@@ -1,9 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.follow;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ArtifactName;
 import dev.fileswarm.agent.base.model.Health;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.serving.Workload;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
@@ -23,6 +21,8 @@ import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.tracker.Assignment;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.subscription.follow;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.hook.Hook;
@@ -25,6 +24,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

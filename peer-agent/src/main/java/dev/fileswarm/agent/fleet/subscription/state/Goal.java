@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

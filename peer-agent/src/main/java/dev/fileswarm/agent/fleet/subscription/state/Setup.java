@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.Objects;
 
 /**

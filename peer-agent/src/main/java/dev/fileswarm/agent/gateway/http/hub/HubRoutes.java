@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.gateway.http.ArtifactReader;
 import dev.fileswarm.agent.gateway.http.Exchange;
@@ -12,6 +11,7 @@ import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.mirror.MirrorException;
 import dev.fileswarm.agent.gateway.mirror.Mirrors;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

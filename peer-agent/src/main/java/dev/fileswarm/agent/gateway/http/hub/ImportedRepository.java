@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.gateway.http.ServedArtifacts;
 import dev.fileswarm.agent.gateway.hub.HubRepository;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.hub.Provenance;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.gateway.http.ServedArtifacts;
 import dev.fileswarm.agent.gateway.hub.HubRepository;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.gateway.http.ArtifactReader;
 import dev.fileswarm.agent.gateway.http.RecentAnswers;
 import dev.fileswarm.agent.gateway.http.ServedArtifacts;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.gateway.mirror.MirroredCommit;
 import dev.fileswarm.agent.gateway.mirror.Mirrors;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

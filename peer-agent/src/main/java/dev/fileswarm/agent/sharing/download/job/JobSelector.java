@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.download.job;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
+import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

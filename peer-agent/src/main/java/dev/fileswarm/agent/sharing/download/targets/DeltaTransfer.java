@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.delta.BaseContent;
 import dev.fileswarm.agent.service.AgentException;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

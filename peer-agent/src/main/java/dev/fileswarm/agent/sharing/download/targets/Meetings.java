@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.peer.transfer.PoolListener;
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

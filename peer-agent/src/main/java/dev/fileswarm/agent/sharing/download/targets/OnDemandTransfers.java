@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.selection.Demand;
 import dev.fileswarm.agent.service.AgentException;
@@ -10,6 +8,8 @@ import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 

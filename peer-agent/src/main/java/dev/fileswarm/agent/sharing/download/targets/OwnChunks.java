@@ -1,9 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.hash.UnprovenException;
@@ -15,6 +11,10 @@ import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.HashingEvents;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.ChunkHasher;
 import dev.fileswarm.agent.content.hash.ContentHasher;
@@ -19,6 +14,11 @@ import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFile;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

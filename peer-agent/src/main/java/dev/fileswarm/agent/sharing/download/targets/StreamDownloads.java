@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -17,6 +16,7 @@ import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

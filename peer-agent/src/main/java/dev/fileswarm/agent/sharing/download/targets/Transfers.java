@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.transfer.DownLine;
@@ -21,6 +19,8 @@ import dev.fileswarm.agent.swarm.download.engine.PeerDialer;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import dev.fileswarm.agent.swarm.download.engine.SourceFinder;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -22,6 +18,10 @@ import dev.fileswarm.agent.service.TreeReport;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.service.UserInput;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

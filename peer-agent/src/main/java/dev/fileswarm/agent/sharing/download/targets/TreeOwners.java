@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

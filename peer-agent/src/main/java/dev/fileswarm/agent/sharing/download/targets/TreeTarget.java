@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
@@ -36,6 +35,7 @@ import dev.fileswarm.agent.swarm.tree.patch.PatchName;
 import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.StreamHasher;
@@ -12,6 +11,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.TreeProblems;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.swarm.library.FileCheck;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

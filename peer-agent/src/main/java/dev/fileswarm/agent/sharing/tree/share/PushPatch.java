@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.BlockReader;
@@ -21,6 +18,9 @@ import dev.fileswarm.agent.swarm.tree.patch.PatchName;
 import dev.fileswarm.agent.swarm.tree.patch.PatchPlan;
 import dev.fileswarm.agent.swarm.tree.patch.PatchWriter;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFile;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

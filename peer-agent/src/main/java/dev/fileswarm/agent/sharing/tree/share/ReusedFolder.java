@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

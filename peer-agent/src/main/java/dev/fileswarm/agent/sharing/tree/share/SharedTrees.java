@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -10,6 +8,8 @@ import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.scan.SnapshotTarget;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

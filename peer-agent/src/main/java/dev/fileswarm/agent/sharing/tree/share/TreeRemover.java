@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.peer.transfer.ActiveUpload;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.service.OldVersion;
 import dev.fileswarm.agent.service.PruneReport;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;

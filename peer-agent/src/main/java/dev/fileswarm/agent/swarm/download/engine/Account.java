@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.selection.QueueState;
 import dev.fileswarm.agent.peer.selection.Selection;
 import dev.fileswarm.agent.peer.selection.SiteImports;
 import dev.fileswarm.agent.peer.transfer.Carried;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements;
 import dev.fileswarm.agent.swarm.diagnosis.SourceMeasurement;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Backoff;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;

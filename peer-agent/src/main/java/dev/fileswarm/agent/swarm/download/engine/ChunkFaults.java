@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.selection.Selection;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;

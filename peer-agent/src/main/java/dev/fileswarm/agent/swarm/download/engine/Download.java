@@ -1,10 +1,6 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.content.store.Accepted;
 import dev.fileswarm.agent.peer.selection.Demand;
@@ -14,6 +10,10 @@ import dev.fileswarm.agent.peer.selection.Step;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.store.Accepted;
 import dev.fileswarm.agent.peer.selection.Demand;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

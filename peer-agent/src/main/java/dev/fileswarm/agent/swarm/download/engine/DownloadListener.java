@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.name.PeerName;
 
 /** Hears what happens in a download. Called on its owner thread: must not wait. */
 public interface DownloadListener {

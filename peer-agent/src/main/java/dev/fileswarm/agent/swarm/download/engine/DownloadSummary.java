@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.transfer.Carried;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.Digest;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.selection.SiteImports;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;

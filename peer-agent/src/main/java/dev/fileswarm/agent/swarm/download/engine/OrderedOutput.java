@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

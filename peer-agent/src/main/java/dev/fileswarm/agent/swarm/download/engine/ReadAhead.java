@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.peer.selection.Selection;
+import dev.fileswarm.protocol.content.ChunkLayout;
 
 /** How far ahead of its reader a download in order fetches. Does nothing for one in any order. */
 final class ReadAhead {

@@ -1,10 +1,5 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.content.hash.BlockHasher;
@@ -16,6 +11,11 @@ import dev.fileswarm.agent.peer.transfer.RemotePeer;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.selection.Selection;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.swarm.download.engine;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.PeerName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 
 /**

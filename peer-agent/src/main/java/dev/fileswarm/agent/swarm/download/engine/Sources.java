@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Backoff;
 import dev.fileswarm.agent.peer.selection.SiteImports;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,9 +1,5 @@
 package dev.fileswarm.agent.swarm.tree.patch;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ParallelTasks;
@@ -11,6 +7,10 @@ import dev.fileswarm.agent.content.hash.ProgressCounter;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.delta.Differences;
 import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

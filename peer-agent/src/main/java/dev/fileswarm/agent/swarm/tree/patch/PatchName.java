@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.swarm.tree.patch;
 
-import dev.fileswarm.agent.base.model.ContentId;
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.swarm.tree.patch;
 
 import com.github.luben.zstd.Zstd;
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.peer.delta.Differences;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
 import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
 import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

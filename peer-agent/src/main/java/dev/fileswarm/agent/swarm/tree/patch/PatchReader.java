@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.swarm.tree.patch;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.swarm.tree.patch;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.peer.delta.Differences;
 import dev.fileswarm.agent.peer.wire.DeltaBase;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,5 @@
 package dev.fileswarm.agent.swarm.tree.reuse;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -11,6 +7,10 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.peer.delta.Alignment;
 import dev.fileswarm.agent.peer.delta.BaseContent;
 import dev.fileswarm.agent.peer.delta.LocalBase;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.swarm.tree.reuse;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.BlockReader;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;

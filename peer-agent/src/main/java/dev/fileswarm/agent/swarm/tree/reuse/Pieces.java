@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.swarm.tree.reuse;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.content.hash.BlockReader;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

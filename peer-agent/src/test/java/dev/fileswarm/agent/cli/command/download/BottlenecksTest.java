@@ -2,12 +2,12 @@ package dev.fileswarm.agent.cli.command.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Digest;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.Bound;
 import dev.fileswarm.agent.service.WhyReport;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
 import java.lang.reflect.Field;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import static dev.fileswarm.agent.base.model.ChunkLayout.BLOCK_BYTES;
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
+import static dev.fileswarm.protocol.content.ChunkLayout.BLOCK_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.AgentHomes;

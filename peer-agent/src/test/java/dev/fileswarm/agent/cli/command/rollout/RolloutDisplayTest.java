@@ -3,8 +3,6 @@ package dev.fileswarm.agent.cli.command.rollout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ArtifactName;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
@@ -12,6 +10,8 @@ import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.tracker.Attachments;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Instant;

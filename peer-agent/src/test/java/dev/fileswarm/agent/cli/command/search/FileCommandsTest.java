@@ -2,12 +2,6 @@ package dev.fileswarm.agent.cli.command.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ChunkSet;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Digest;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -15,6 +9,12 @@ import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
+import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.content.tree.staging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.ChunkIndex;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.protocol.content.ChunkIndex;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.fleet.subscription.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.fileswarm.agent.base.model.Reference;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.protocol.name.Reference;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

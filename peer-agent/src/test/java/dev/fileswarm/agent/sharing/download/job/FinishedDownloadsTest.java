@@ -2,13 +2,13 @@ package dev.fileswarm.agent.sharing.download.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,14 +2,14 @@ package dev.fileswarm.agent.sharing.download.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.DownloadEntry;
 import dev.fileswarm.agent.sharing.download.targets.JobTargets;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.swarm.serve.Heard;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
-import dev.fileswarm.agent.base.model.ContentId;
-import dev.fileswarm.agent.base.model.Digest;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

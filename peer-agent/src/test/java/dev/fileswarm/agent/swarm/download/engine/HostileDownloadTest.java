@@ -2,11 +2,11 @@ package dev.fileswarm.agent.swarm.download.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.swarm.download.engine.HostilePeer.Misdeed;
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;

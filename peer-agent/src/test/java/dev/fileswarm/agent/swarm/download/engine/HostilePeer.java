@@ -1,9 +1,6 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.BlockRun;
-import dev.fileswarm.agent.base.model.ChunkSet;
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerName;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.tcp.RawTls;
@@ -21,6 +18,9 @@ import dev.fileswarm.agent.peer.wire.Refuse;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.agent.peer.wire.WireException;
+import dev.fileswarm.protocol.content.BlockRun;
+import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.swarm.download.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.fileswarm.agent.base.model.ChunkLayout;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transfer.DownLine;
 import dev.fileswarm.agent.peer.transport.Traffic;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,10 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.content;
 
 import java.util.BitSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set of the chunks of one content, such as those a peer holds. Mutable; not thread-safe.
@@ -146,7 +147,7 @@ public final class ChunkSet {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof ChunkSet set && set.chunkCount == chunkCount && set.bits.equals(bits);
     }
 

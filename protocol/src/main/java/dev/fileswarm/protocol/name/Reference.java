@@ -1,7 +1,8 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.name;
+
+import static dev.fileswarm.protocol.InvalidValue.quote;
 
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner null if the reference leaves the owner out
  */
-@NullMarked
 public record Reference(@Nullable PeerName owner, ArtifactName name, Selector selector) {
     private static final Pattern LOOKS_LIKE_VERSION = Pattern.compile("v[0-9]+");
 
@@ -30,15 +30,21 @@ public record Reference(@Nullable PeerName owner, ArtifactName name, Selector se
 
     /** The version that a tag currently points to. */
     public record Tag(String name) implements Selector {
+        public static final String FORM = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
+        public static final String PATTERN = "(?!v[0-9]+$)" + FORM;
+        public static final String RULE =
+                "must have 1 to 64 letters, digits, '.', '_' or '-', start with a letter or digit, and not look like a version (v7)";
+
+        private static final Pattern VALID = Pattern.compile(PATTERN);
+
         public static final Tag LATEST = new Tag("latest");
 
         public Tag {
-            if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
-                    || LOOKS_LIKE_VERSION.matcher(name).matches()) {
-                throw new IllegalArgumentException(
-                        "invalid tag " + quote(name) + ": a tag has 1 to 64 letters, digits,"
-                                + " \".\", \"_\" or \"-\", starts with a letter or digit, and does not look like a version (v7)");
-            }
+            if (!isValid(name)) throw new IllegalArgumentException("invalid tag " + quote(name) + ": a tag " + RULE);
+        }
+
+        public static boolean isValid(String name) {
+            return VALID.matcher(name).matches();
         }
 
         @Override
@@ -75,11 +81,6 @@ public record Reference(@Nullable PeerName owner, ArtifactName name, Selector se
     @Override
     public String toString() {
         return (owner == null ? "" : owner + "/") + name + (selector.equals(Tag.LATEST) ? "" : ":" + selector);
-    }
-
-    /** Quotes rejected input for an error message, without characters that would act on a terminal. */
-    static String quote(String text) {
-        return '"' + text.replaceAll("[\\p{C}\\u2028\\u2029]", "\uFFFD") + '"';
     }
 
     private static PeerName parseOwner(String text) {

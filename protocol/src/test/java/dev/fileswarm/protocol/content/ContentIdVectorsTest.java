@@ -1,8 +1,9 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.protocol.InvalidValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Agent and tracker share no code, so one list of ids says for both what is an id, and what it means. */
-class ContentIdTest {
+/** Checks the parser against docs/internals/content-id-vectors.txt. */
+class ContentIdVectorsTest {
     private static final Path VECTORS = Path.of("..", "docs", "internals", "content-id-vectors.txt");
 
     static List<String> of(String kind) throws IOException {
@@ -34,8 +35,8 @@ class ContentIdTest {
 
     @ParameterizedTest
     @MethodSource("ids")
-    void an_id_means_the_same_chunks_here_as_at_the_tracker(String line) {
-        String[] words = line.split(" ");
+    void an_id_has_the_listed_chunks(String line) {
+        String[] words = line.split(" ", -1);
         ContentId id = ContentId.parse(words[0]);
         ChunkLayout layout = id.layout();
         assertThat(layout.chunkCount()).isEqualTo(Integer.parseInt(words[1]));
@@ -48,7 +49,7 @@ class ContentIdTest {
 
     @ParameterizedTest
     @MethodSource("others")
-    void what_the_tracker_does_not_take_for_an_id_is_refused(String text) {
-        assertThatThrownBy(() -> ContentId.parse(text)).isInstanceOf(IllegalArgumentException.class);
+    void other_text_is_refused(String text) {
+        assertThatThrownBy(() -> ContentId.parse(text)).isInstanceOf(InvalidValue.OfContentId.class);
     }
 }

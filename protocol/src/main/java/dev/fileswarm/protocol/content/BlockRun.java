@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.content;
 
 /**
  * A run of neighbouring blocks inside one chunk: what one request asks for.

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,8 +1,9 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.name;
+
+import static dev.fileswarm.protocol.InvalidValue.quote;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name null for all of the owner's artifacts
  */
-@NullMarked
 public record TagPattern(PeerName owner, @Nullable ArtifactName name, Reference.Selector selector) {
     private static final Pattern WILDCARD = Pattern.compile("([^/]*)/\\*(:.*)?");
 
@@ -25,9 +25,9 @@ public record TagPattern(PeerName owner, @Nullable ArtifactName name, Reference.
         boolean isWildcard = wildcard.matches();
         Reference reference = Reference.parse(isWildcard ? wildcard.replaceFirst("$1/any$2") : text);
         PeerName owner = reference.owner();
-        if (owner == null) throw new IllegalArgumentException(Reference.quote(text) + " does not name an owner");
+        if (owner == null) throw new IllegalArgumentException(quote(text) + " does not name an owner");
         if (isWildcard && reference.selector() instanceof Reference.Version) {
-            throw new IllegalArgumentException(Reference.quote(text)
+            throw new IllegalArgumentException(quote(text)
                     + " is a fixed version, and a wildcard follows a tag; name one artifact to pin it");
         }
         return new TagPattern(owner, isWildcard ? null : reference.name(), reference.selector());

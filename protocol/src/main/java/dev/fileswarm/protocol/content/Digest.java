@@ -1,14 +1,18 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.content;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** A SHA-256 value: 32 bytes. */
 public final class Digest implements Comparable<Digest> {
     public static final int BYTES = 32;
+
+    static final int DIGITS = 2 * BYTES;
 
     private static final HexFormat HEX = HexFormat.of();
 
@@ -46,10 +50,24 @@ public final class Digest implements Comparable<Digest> {
      * @throws IllegalArgumentException if the text is anything else
      */
     public static Digest parse(String hex) {
-        if (!hex.matches("[0-9a-f]{64}")) {
+        if (!startsWithDigest(hex) || hex.length() != DIGITS) {
             throw new IllegalArgumentException("expected 64 lower-case hex digits, got \"" + hex + "\"");
         }
         return new Digest(HEX.parseHex(hex));
+    }
+
+    static boolean startsWithDigest(String text) {
+        if (text.length() < DIGITS) return false;
+        for (int i = 0; i < DIGITS; i++) {
+            char digit = text.charAt(i);
+            if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) return false;
+        }
+        return true;
+    }
+
+    /** Hashes the text's UTF-8 bytes. */
+    public static Digest sha256(String text) {
+        return new Digest(newSha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the JDK's SHA-256, for one thread. */
@@ -80,9 +98,9 @@ public final class Digest implements Comparable<Digest> {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return this == other
-                || other instanceof Digest digest && hash == digest.hash && Arrays.equals(bytes, digest.bytes);
+                || (other instanceof Digest digest && hash == digest.hash && Arrays.equals(bytes, digest.bytes));
     }
 
     @Override

@@ -1,8 +1,9 @@
-package dev.fileswarm.tracker.shared;
+package dev.fileswarm.protocol.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.protocol.InvalidValue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,9 +27,9 @@ class ContentIdTest {
         "9007199254740991, 8192, 1099511627776",
     })
     void the_standard_layout_follows_from_the_size(long size, int chunks, long chunkBytes) {
-        ContentId id = ContentId.of(ROOT + "-" + size);
+        ContentId id = ContentId.parse(ROOT + "-" + size);
         assertThat(id.chunkCount()).isEqualTo(chunks);
-        assertThat(id.chunkBytes()).isEqualTo(chunkBytes);
+        assertThat(id.layout().maxChunkLength()).isEqualTo(chunkBytes);
     }
 
     @ParameterizedTest
@@ -50,17 +51,17 @@ class ContentIdTest {
                 "2147483648-c65536"
             })
     void chunks_cover_the_content_and_the_text_comes_back(String rest) {
-        ContentId id = ContentId.of(ROOT + "-" + rest);
-        assertThat(id.chunkCount() * id.chunkBytes()).isGreaterThanOrEqualTo(id.sizeBytes());
-        assertThat(id.text()).isEqualTo(ROOT + "-" + rest);
-        assertThat(ContentId.of(id.text())).isEqualTo(id);
+        ContentId id = ContentId.parse(ROOT + "-" + rest);
+        assertThat(id.chunkCount() * id.layout().maxChunkLength()).isGreaterThanOrEqualTo(id.sizeBytes());
+        assertThat(id.toString()).isEqualTo(ROOT + "-" + rest);
+        assertThat(ContentId.parse(id.toString())).isEqualTo(id);
     }
 
     @Test
     void an_empty_content_has_one_id_and_no_chunks() {
-        ContentId id = ContentId.of(NOTHING + "-0");
+        ContentId id = ContentId.parse(NOTHING + "-0");
         assertThat(id.chunkCount()).isZero();
-        assertThat(id.chunkBytes()).isZero();
+        assertThat(id.layout().maxChunkLength()).isZero();
         refused(ROOT + "-0");
         refused(NOTHING + "-0-n1");
         refused(NOTHING + "-0-c1");
@@ -70,7 +71,7 @@ class ContentIdTest {
     @ValueSource(strings = {"262144-n1", "1-n1", "524288-n2", "300000-c262144", "524288-c262144", "2147483648-n8192"})
     void a_suffix_that_says_what_the_standard_layout_is_anyway_is_refused_with_the_right_id(String rest) {
         String canonical = ROOT + "-" + rest.substring(0, rest.indexOf('-'));
-        assertThatThrownBy(() -> ContentId.of(ROOT + "-" + rest))
+        assertThatThrownBy(() -> ContentId.parse(ROOT + "-" + rest))
                 .isInstanceOf(InvalidValue.OfContentId.class)
                 .hasMessageContaining(canonical);
     }
@@ -114,14 +115,14 @@ class ContentIdTest {
 
     @Test
     void a_chunk_that_is_not_there_is_said_to_be_missing() {
-        ContentId id = ContentId.of(ROOT + "-" + (STANDARD + 1));
-        assertThatThrownBy(() -> id.checked(2))
+        ContentId id = ContentId.parse(ROOT + "-" + (STANDARD + 1));
+        assertThatThrownBy(() -> id.layout().chunk(2))
                 .isInstanceOf(InvalidValue.OfChunk.class)
                 .hasMessageContaining("0 to 1");
-        assertThatThrownBy(() -> id.checked(-1)).isInstanceOf(InvalidValue.OfChunk.class);
+        assertThatThrownBy(() -> id.layout().chunk(-1)).isInstanceOf(InvalidValue.OfChunk.class);
     }
 
     private static void refused(String text) {
-        assertThatThrownBy(() -> ContentId.of(text)).isInstanceOf(InvalidValue.OfContentId.class);
+        assertThatThrownBy(() -> ContentId.parse(text)).isInstanceOf(InvalidValue.OfContentId.class);
     }
 }

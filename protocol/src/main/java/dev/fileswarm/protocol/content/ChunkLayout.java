@@ -1,7 +1,9 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.content;
 
+import dev.fileswarm.protocol.InvalidValue;
 import java.util.BitSet;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a content of a given size is cut into chunks and blocks (docs/internals/content-ids.md).
@@ -73,6 +75,17 @@ public record ChunkLayout(long sizeBytes, Kind kind, long parameter) {
             case CHUNK_SIZE -> (int) ceilDiv(sizeBytes, parameter);
             case CHUNK_COUNT -> (int) parameter;
         };
+    }
+
+    /** The chunk with this number. Throws {@link InvalidValue.OfChunk} if the content has none. */
+    public ChunkIndex chunk(int index) {
+        if (index >= 0 && index < chunkCount()) return new ChunkIndex(index);
+        throw new InvalidValue.OfChunk("there is no chunk " + index + ": the content "
+                + switch (chunkCount()) {
+                    case 0 -> "is empty";
+                    case 1 -> "has only chunk 0";
+                    default -> "has chunks 0 to " + (chunkCount() - 1);
+                });
     }
 
     /** Offset of the chunk's first byte within the content. */
@@ -214,7 +227,8 @@ public record ChunkLayout(long sizeBytes, Kind kind, long parameter) {
         }
         if (count > sizeBytes) {
             throw new IllegalArgumentException(
-                    "cannot split " + Count.of(sizeBytes, "byte") + " into " + Count.of(count, "chunk"));
+                    "cannot split " + sizeBytes + (sizeBytes == 1 ? " byte" : " bytes") + " into " + count
+                            + (count == 1 ? " chunk" : " chunks"));
         }
         requireCountableBlocks(ceilDiv(sizeBytes, count));
         if (countsLikeStandard(sizeBytes, count)) {
@@ -252,12 +266,12 @@ public record ChunkLayout(long sizeBytes, Kind kind, long parameter) {
 
     /** See {@link ContentId} for why this is not left to the record. */
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return this == other
-                || other instanceof ChunkLayout layout
+                || (other instanceof ChunkLayout layout
                         && sizeBytes == layout.sizeBytes
                         && kind == layout.kind
-                        && parameter == layout.parameter;
+                        && parameter == layout.parameter);
     }
 
     @Override

@@ -1,16 +1,16 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.name;
+
+import static dev.fileswarm.protocol.InvalidValue.quote;
 
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The name of an artifact under its owner, in Unicode form NFC. Case matters. A name is also the default folder name at a
- * receiver and one segment of a URL, which is why some characters are excluded. The tracker applies the same rule
- * (docs/internals/artifact-vectors.json).
+ * receiver and one segment of a URL, which is why some characters are excluded.
+ * docs/internals/artifact-vectors.json has examples.
  */
-@NullMarked
 public record ArtifactName(String value) {
     private static final int MAX_BYTES = 255;
 
@@ -28,12 +28,16 @@ public record ArtifactName(String value) {
     /** @throws IllegalArgumentException stating the rule, if the text breaks it */
     public ArtifactName {
         value = Normalizer.normalize(value, Normalizer.Form.NFC);
-        if (!VISIBLE.matcher(value).find()
-                || FORBIDDEN.matcher(value).find()
-                || BAD_EDGE.matcher(value).find()
-                || value.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
-            throw new IllegalArgumentException("invalid artifact name " + Reference.quote(value) + ": " + RULE);
-        }
+        if (!isValid(value)) throw new IllegalArgumentException("invalid artifact name " + quote(value) + ": " + RULE);
+    }
+
+    /** Whether the text is a name as it is, without normalization. */
+    public static boolean isValid(String text) {
+        return VISIBLE.matcher(text).find()
+                && !FORBIDDEN.matcher(text).find()
+                && !BAD_EDGE.matcher(text).find()
+                && text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES
+                && Normalizer.isNormalized(text, Normalizer.Form.NFC);
     }
 
     @Override

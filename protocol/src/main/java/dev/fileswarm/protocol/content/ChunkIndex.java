@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.content;
 
 /** The number of a chunk within its content, counted from 0. */
 public record ChunkIndex(int value) implements Comparable<ChunkIndex> {

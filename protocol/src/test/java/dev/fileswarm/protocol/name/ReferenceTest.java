@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.name;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -1,9 +1,6 @@
-package dev.fileswarm.tracker.shared;
-
-import org.jspecify.annotations.NullMarked;
+package dev.fileswarm.protocol.name;
 
 /** The form of a group's or a site's name. */
-@NullMarked
 public final class Label {
     public static final String FORM = "[a-z0-9][a-z0-9._-]{0,31}";
     public static final String RULE =
