@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker;
 
 import dev.fileswarm.protocol.name.Label;
+import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.tracker.invitation.Terms;
-import dev.fileswarm.tracker.peer.JoinSecret;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.fileswarm.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.invitation.Terms;
-import dev.fileswarm.tracker.peer.JoinSecret;
 import dev.fileswarm.tracker.peer.Sweeps;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.Scope;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

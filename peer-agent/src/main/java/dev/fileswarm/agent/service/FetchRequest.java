@@ -2,12 +2,12 @@ package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -5,11 +5,11 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerFeature;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.agent.tracker.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.TrackerUntrustedException;
 import dev.fileswarm.agent.tracker.UnreadableAnswerException;
+import dev.fileswarm.protocol.TrackerFeature;
 import java.util.List;
 
 /** What the tracker's refusals mean for a person who asked the agent for something. */

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.service;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.tree.staging.HardLinkPolicy;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.protocol.content.Digest;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Base64;
+import dev.fileswarm.protocol.signing.JoinSecret;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,12 +17,6 @@ public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
     private static final Pattern PASTED =
             Pattern.compile("(?i)https?://(?:\\[[^\\]]*])?[^\\]\\[<>()|*`'\"\\p{Pi}\\p{Pf}\\p{Pe}]*");
 
-    private static final Pattern SECRET = Pattern.compile("[A-Za-z0-9_-]{28}");
-    private static final String INVITATION_PREFIX = "inv_";
-    private static final int RANDOM_CHARACTERS = 24;
-    private static final int CHECK_CHARACTERS = 4;
-    private static final int CHECK_BYTES = 3;
-
     /** @throws IllegalArgumentException saying what is wrong, if the text is no link */
     public static JoinLink parse(String text) {
         String link = extract(text);
@@ -34,7 +25,7 @@ public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
         if (dot < 0) return new JoinLink(TrackerAddress.parse(link), null, TrackerAddress.hasPort(link));
         String secret = link.substring(dot + 1);
 
-        if (!SECRET.matcher(secret).matches() || !isWhole(secret)) {
+        if (!JoinSecret.isWhole(secret)) {
             throw new IllegalArgumentException("the secret at the end of the join link is incomplete or mistyped");
         }
         String address = link.substring(0, dot);
@@ -42,23 +33,6 @@ public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
                 TrackerAddress.parse(address.endsWith("#") ? address.substring(0, dot - 1) : address),
                 secret,
                 TrackerAddress.hasPort(address));
-    }
-
-    /** Whether the secret is an invitation's, and not the tracker's standing one. */
-    public static boolean isInvitation(String secret) {
-        return secret.startsWith(INVITATION_PREFIX);
-    }
-
-    /** The secret for the text of a tracker's {@code --invitation-file}. A secret from a join link stays as it is. */
-    public static String secretFrom(String text) {
-        if (SECRET.matcher(text).matches() && isWhole(text)) return text;
-        byte[] digest =
-                Digest.newSha256().digest(("fileswarm/1 invitation\n" + text).getBytes(StandardCharsets.US_ASCII));
-        String random = INVITATION_PREFIX
-                + Base64.getUrlEncoder()
-                        .encodeToString(digest)
-                        .substring(INVITATION_PREFIX.length(), RANDOM_CHARACTERS);
-        return random + checkOf(random);
     }
 
     /** The link with its secret, in the form that {@link #parse} reads. */
@@ -74,16 +48,6 @@ public record JoinLink(TrackerAddress address, String secret, boolean hasPort) {
         Matcher link = PASTED.matcher(plain);
         if (!link.find()) return text.strip();
         return link.group().replaceAll("\\h*\\R\\h*|\\\\(?=[_#-])", "").replaceFirst("[\\h.,;:!?\u2026\u3002]+$", "");
-    }
-
-    private static boolean isWhole(String secret) {
-        int end = secret.length() - CHECK_CHARACTERS;
-        return secret.substring(end).equals(checkOf(secret.substring(0, end)));
-    }
-
-    private static String checkOf(String random) {
-        byte[] digest = Digest.newSha256().digest(random.getBytes(StandardCharsets.US_ASCII));
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(digest, CHECK_BYTES));
     }
 
     /** Leaves the secret out. */

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.Optional;
 import java.util.function.Function;
 import tools.jackson.core.JacksonException;

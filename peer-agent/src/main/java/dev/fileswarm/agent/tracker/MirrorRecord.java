@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

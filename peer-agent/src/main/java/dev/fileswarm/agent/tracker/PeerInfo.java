@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

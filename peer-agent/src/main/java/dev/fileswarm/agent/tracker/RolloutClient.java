@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

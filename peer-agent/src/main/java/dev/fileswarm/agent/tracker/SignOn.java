@@ -1,8 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.AgentVersion;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
-import java.nio.charset.StandardCharsets;
+import dev.fileswarm.protocol.signing.Proof;
+import dev.fileswarm.protocol.signing.Purpose;
 import java.util.Base64;
 import java.util.Set;
 
@@ -94,15 +96,8 @@ public final class SignOn {
     }
 
     private String signature(Purpose purpose, PeerName name, Challenge challenge, ListenPorts ports) {
-        String message = String.join(
-                "\n",
-                "fileswarm/1 " + purpose.text(),
-                challenge.trackerId(),
-                name.lowerCase(),
-                challenge.nonce(),
-                Integer.toString(ports.tcpPort()),
-                Integer.toString(ports.udpPort()));
-        byte[] signature = signer.sign(message.getBytes(StandardCharsets.UTF_8));
+        Proof proof = new Proof(purpose, challenge.trackerId(), name, challenge.nonce(), ports.tcpPort(), ports.udpPort());
+        byte[] signature = signer.sign(proof.payload());
         return Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
     }
 }

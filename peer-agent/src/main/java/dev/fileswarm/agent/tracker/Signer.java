@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.protocol.signing.PeerKey;
 
 /** A peer's own key, which can sign. Thread-safe. */
 public interface Signer {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tracker;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.model.StepProgress;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;

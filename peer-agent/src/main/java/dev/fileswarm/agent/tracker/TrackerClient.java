@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Purpose;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -159,7 +161,7 @@ public final class TrackerClient implements AutoCloseable {
     }
 
     Challenge challenge(Purpose purpose, PeerName name) throws TrackerException {
-        return postAsNobody("/challenges", Map.of("purpose", purpose.text(), "name", name.value()), CHALLENGE);
+        return postAsNobody("/challenges", Map.of("purpose", purpose, "name", name.value()), CHALLENGE);
     }
 
     Session register(RegisterBody body) throws TrackerException {

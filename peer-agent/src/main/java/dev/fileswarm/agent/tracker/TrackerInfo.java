@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.protocol.TrackerFeature;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
 import java.util.List;
 

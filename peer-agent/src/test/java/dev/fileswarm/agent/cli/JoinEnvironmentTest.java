@@ -6,8 +6,8 @@ import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.tracker.JoinLink;
 import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.protocol.signing.JoinSecret;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +32,8 @@ class JoinEnvironmentTest {
         String derived = "inv_psEiVSdBNmwvLmLIWsUYbHmL";
 
         assertThat(PeerIdentity.derivedFrom(SECRET).key()).hasToString("sC9gzLDAs3dmfknnT-4ynfOiVZmz3NZWNq_otIowG3I");
-        assertThat(JoinLink.secretFrom(SECRET)).isEqualTo(derived);
-        assertThat(JoinLink.secretFrom(derived)).isEqualTo(derived);
+        assertThat(JoinSecret.derivedFrom(SECRET)).isEqualTo(derived);
+        assertThat(JoinSecret.derivedFrom(derived)).isEqualTo(derived);
     }
 
     @ParameterizedTest
@@ -85,6 +85,6 @@ class JoinEnvironmentTest {
                 .surroundings(said, said));
 
         assertThat(environment.secretFor(List.of(TrackerAddress.parse("https://127.0.0.1:8420"))))
-                .isEqualTo(isShown ? Optional.of(JoinLink.secretFrom(SECRET)) : Optional.empty());
+                .isEqualTo(isShown ? Optional.of(JoinSecret.derivedFrom(SECRET)) : Optional.empty());
     }
 }

@@ -2,11 +2,11 @@ package dev.fileswarm.agent.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,9 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.fileswarm.agent.base.model.Credential;
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -12,6 +11,7 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Credential;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
-import static dev.fileswarm.agent.tracker.TrackerFeature.AGENT_VERSION;
+import static dev.fileswarm.protocol.TrackerFeature.AGENT_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

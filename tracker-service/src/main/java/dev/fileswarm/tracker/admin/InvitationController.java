@@ -3,9 +3,9 @@ package dev.fileswarm.tracker.admin;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.tracker.invitation.Invitation;
 import dev.fileswarm.tracker.invitation.Invitations;
-import dev.fileswarm.tracker.peer.JoinSecret;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.StandingInvitation;
 import dev.fileswarm.tracker.problem.ErrorCode;
@@ -20,6 +20,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ class InvitationController {
     @ResponseStatus(HttpStatus.CREATED)
     IssuedInvitation create(@Valid @RequestBody InvitationRequest request, Caller caller) {
         Peers.requireOperator(caller);
-        String secret = JoinSecret.forInvitation();
+        String secret = JoinSecret.forInvitation(new SecureRandom());
         return issued(invitations.create(secret, request.terms(clock.instant(), peers)), secret);
     }
 

@@ -1,12 +1,13 @@
 package dev.fileswarm.tracker.artifact;
 
-import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.signing.Scope;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +65,9 @@ record ReadersDocument(
         return member.equals(Membership.of(owner).text());
     }
 
-    /** The name of the artifact in grants. Agents derive the same from a version. */
-    String scope() {
-        String text =
-                String.join("\n", "fileswarm-scope/1", artifactId().owner().lowerCase(), name, salt);
-        byte[] hash = Digest.sha256(text).toBytes();
-        return HexFormat.of().formatHex(hash, 0, SALT_BYTES);
+    /** The name of the artifact in grants. */
+    Scope scope() {
+        return Scope.ofVersion(artifactId().owner().value(), name, Map.of(Scope.ATTRIBUTE, salt));
     }
 
     /** Starts a new epoch if an entry is dropped. */

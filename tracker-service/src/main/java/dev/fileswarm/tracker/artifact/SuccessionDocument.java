@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.signing.Payloads;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.annotation.Id;
@@ -23,6 +24,6 @@ record SuccessionDocument(
 
     /** The signatures cover these, so that a member can verify them without seeing the private entries. */
     List<String> digests() {
-        return artifacts.stream().map(SignedPayloads::digestOf).sorted().toList();
+        return artifacts.stream().map(one -> Payloads.digestOfLimit(one.salt(), one.name(), one.lastNumber(), one.lastCounter())).sorted().toList();
     }
 }

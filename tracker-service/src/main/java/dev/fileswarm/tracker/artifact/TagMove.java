@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.Payloads;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.util.Map;
 import java.util.Objects;
@@ -19,5 +20,9 @@ public record TagMove(String name, long number, long counter, Map<String, String
 
     boolean isLatest() {
         return name.equals(LATEST);
+    }
+
+    byte[] payload(Payloads payloads, ArtifactId artifact, String tree) {
+        return payloads.ofTagMove(artifact.owner(), artifact.name(), name, number, tree, counter, attributes);
     }
 }

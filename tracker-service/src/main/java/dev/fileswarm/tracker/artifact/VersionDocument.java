@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Payloads;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,5 +45,9 @@ record VersionDocument(
 
     VersionDocument withSignature(String other) {
         return new VersionDocument(id, member, number, tree, body, size, files, time, message, attributes, other, tag);
+    }
+
+    byte[] payload(Payloads payloads, ArtifactId artifact) {
+        return payloads.ofVersion(artifact.owner(), artifact.name(), number, tree, body, size, files, time, message, attributes);
     }
 }

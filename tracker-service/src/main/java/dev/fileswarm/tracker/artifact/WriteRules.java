@@ -41,24 +41,24 @@ class WriteRules {
 
     void requireSigned(Author author, ArtifactId id, VersionDocument version) {
         requireAttribution(author, version.attributes());
-        byte[] payload = SignedPayloads.ofVersion(cluster.trackerId(), id, version);
+        byte[] payload = version.payload(cluster.payloads(), id);
         if (!author.hasSigned(payload, version.signature())) throw badSignature("version", author.signerName());
     }
 
     void requireSigned(Author author, ArtifactId id, TagMove move, String tree) {
         requireAttribution(author, move.attributes());
-        byte[] payload = SignedPayloads.ofTagMove(cluster.trackerId(), id, move, tree);
+        byte[] payload = move.payload(cluster.payloads(), id, tree);
         if (!author.hasSigned(payload, move.signature())) throw badSignature("tag", author.signerName());
     }
 
     void requireSigned(PeerInfo owner, ArtifactId id, WritersDocument list) {
-        byte[] payload = SignedPayloads.ofWriters(cluster.trackerId(), id, list);
+        byte[] payload = list.payload(cluster.payloads(), id);
         if (!owner.hasSigned(payload, list.signature()))
             throw badSignature("list of writers", owner.name().value());
     }
 
     void requireSigned(PeerName owner, SuccessionDocument succession) {
-        byte[] payload = SignedPayloads.ofSuccession(cluster.trackerId(), owner, succession);
+        byte[] payload = cluster.payloads().ofSuccession(owner, succession.formerKey(), succession.newKey(), succession.digests());
         if (!Signatures.isValid(succession.newKey(), payload, succession.signature()))
             throw badSignature("succession", "newKey");
         String former = succession.formerSignature();

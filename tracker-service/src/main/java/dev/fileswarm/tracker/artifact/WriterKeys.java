@@ -58,7 +58,7 @@ class WriterKeys implements StoreIndexes {
     /** Records the key in place of any other. The proof covers the member's own key, so no other member can replay it. */
     void prove(PeerInfo member, WriterKeyRequest proof) {
         rules.countRequest(member);
-        byte[] payload = SignedPayloads.ofWriterKey(cluster.trackerId(), member);
+        byte[] payload = cluster.payloads().ofWriterKey(member.key());
         if (!Signatures.isValid(proof.key(), payload, proof.signature())) {
             throw new ProblemException(
                     ErrorCode.BAD_SIGNATURE,

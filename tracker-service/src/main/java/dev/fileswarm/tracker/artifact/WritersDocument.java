@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.signing.Payloads;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import java.util.Collection;
@@ -86,5 +87,12 @@ record WritersDocument(
                 keyIndex,
                 List.copyOf(keys),
                 revision == null ? 1 : revision + 1);
+    }
+
+    byte[] payload(Payloads payloads, ArtifactId artifact) {
+        List<Payloads.Writer> signed = writers.stream()
+                .map(one -> new Payloads.Writer(one.name(), one.key(), one.lastNumber(), one.lastCounter()))
+                .toList();
+        return payloads.ofWriters(artifact.owner(), artifact.name(), counter, signed);
     }
 }

@@ -1,6 +1,9 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Proof;
+import dev.fileswarm.protocol.signing.Purpose;
 import dev.fileswarm.tracker.invitation.Invitation;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
@@ -111,7 +114,12 @@ class Accounts {
     private void prove(
             Purpose purpose, PeerName name, byte[] key, String nonce, String signature, int tcpPort, int udpPort) {
         challenges.check(purpose, name, nonce);
-        new Proof(purpose, cluster.trackerId(), name, nonce, tcpPort, udpPort).check(key, signature);
+        Proof proof = new Proof(purpose, cluster.trackerId(), name, nonce, tcpPort, udpPort);
+        if (!PeerKey.of(key).verifies(proof.payload(), signature))
+            throw new ProblemException(
+                    ErrorCode.BAD_SIGNATURE,
+                    "The signature does not match the key of '" + name
+                            + "'. Another machine may have taken over the name. Otherwise check the key, the tracker id and the signed lines.");
         challenges.use(nonce);
     }
 
@@ -136,7 +144,7 @@ class Accounts {
         byte[] key;
         try {
             key = Text.bytes(text);
-            Ed25519.publicKey(key);
+            PeerKey.of(key).toPublicKey();
         } catch (IllegalArgumentException e) {
             throw badKey("must be a raw 32-byte Ed25519 public key in base64url");
         }

@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Purpose;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import io.swagger.v3.oas.annotations.Operation;
@@ -46,7 +48,7 @@ class ChallengeController {
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             Instant expiresAt,
 
-            @ArraySchema(arraySchema = @Schema(description = Features.DESCRIPTION))
+            @ArraySchema(arraySchema = @Schema(description = TrackerController.FEATURES))
             List<String> features) {}
 
     @Operation(
@@ -61,6 +63,6 @@ class ChallengeController {
     @ResponseStatus(HttpStatus.CREATED)
     ChallengeView challenge(@Valid @RequestBody ChallengeRequest request) {
         Challenges.Challenge challenge = challenges.issue(request.purpose(), new PeerName(request.name()));
-        return new ChallengeView(challenge.nonce(), cluster.trackerId(), challenge.expiresAt(), Features.NAMES);
+        return new ChallengeView(challenge.nonce(), cluster.trackerId(), challenge.expiresAt(), TrackerFeature.LISTED_NAMES);
     }
 }

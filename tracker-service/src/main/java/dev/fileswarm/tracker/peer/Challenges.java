@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Purpose;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.nio.ByteBuffer;
@@ -102,7 +103,7 @@ class Challenges {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(cluster.challengeSecret(), "HmacSHA256"));
-            mac.update((purpose.text() + "\n" + name.lowerCase() + "\n").getBytes(StandardCharsets.UTF_8));
+            mac.update((purpose.toString() + "\n" + name.lowerCase() + "\n").getBytes(StandardCharsets.UTF_8));
             return Arrays.copyOf(mac.doFinal(head), MAC_BYTES);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("This Java has no HmacSHA256", e);

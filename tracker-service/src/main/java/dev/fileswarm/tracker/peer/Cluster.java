@@ -2,9 +2,13 @@ package dev.fileswarm.tracker.peer;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.signing.JoinSecret;
+import dev.fileswarm.protocol.signing.Payloads;
+import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.tracker.store.BulkInsert;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import org.springframework.dao.DuplicateKeyException;
@@ -46,12 +50,16 @@ public class Cluster {
 
     /** Returns the new secret. */
     String replaceJoinSecret() {
-        String random = JoinSecret.random();
+        String random = JoinSecret.random(new SecureRandom());
         mongo.updateFirst(
                 Query.query(where("id").is(ClusterDocument.ID)),
                 new Update().set("joinSecret", random),
                 ClusterDocument.class);
         return JoinSecret.withCheck(random);
+    }
+
+    public Payloads payloads() {
+        return new Payloads(trackerId());
     }
 
     Instant createdAt() {
@@ -77,9 +85,9 @@ public class Cluster {
                             ClusterDocument.ID,
                             Text.of(Text.random(ID_BYTES)),
                             keys.getPrivate().getEncoded(),
-                            Ed25519.raw(keys.getPublic()),
+                            PeerKey.of(keys.getPublic()).toBytes(),
                             Text.random(SECRET_BYTES),
-                            JoinSecret.random(),
+                            JoinSecret.random(new SecureRandom()),
                             clock.instant()));
         } catch (DuplicateKeyException e) {
             // Another tracker was first: its identity is the cluster's.

@@ -1,7 +1,10 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
-import java.nio.charset.StandardCharsets;
+import dev.fileswarm.protocol.signing.Credential;
+import dev.fileswarm.protocol.signing.Grant;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,29 +24,17 @@ public class Credentials {
         this.clock = clock;
     }
 
-    record Credential(String text, Instant expiresAt) {}
+    record Issued(String text, Instant expiresAt) {}
 
-    Credential issue(PeerName name, byte[] key) {
+    Issued issue(PeerName name, byte[] key) {
         Instant expiresAt = clock.instant().plus(LIFE).truncatedTo(ChronoUnit.SECONDS);
-        String lines = String.join(
-                "\n",
-                "fileswarm-credential/1",
-                cluster.trackerId(),
-                name.value(),
-                Text.of(key),
-                Long.toString(expiresAt.getEpochSecond()));
-        return new Credential(signed(lines), expiresAt);
+        String text = Credential.issue(cluster.trackerId(), name, PeerKey.of(key), expiresAt, cluster::sign);
+        return new Issued(text, expiresAt);
     }
 
     /** Signs that a key may read the private data of a scope, for as long as a credential lasts. */
-    public String grant(String scope, String key, long epoch) {
-        long expiry = clock.instant().plus(LIFE).getEpochSecond();
-        return signed(String.join("\n", "fileswarm-grant/1", scope, key, Long.toString(epoch), Long.toString(expiry)));
-    }
-
-    private String signed(String lines) {
-        byte[] payload = lines.getBytes(StandardCharsets.UTF_8);
-        return Text.of(payload) + "." + Text.of(cluster.sign(payload));
+    public String grant(Scope scope, String key, long epoch) {
+        return Grant.issue(scope, PeerKey.parse(key), epoch, clock.instant().plus(LIFE), cluster::sign);
     }
 
     /** True once a credential that expires then has lived half its life. */

@@ -1,26 +1,18 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.security.spec.X509EncodedKeySpec;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Set;
 
-/** Ed25519 with raw 32-byte public keys, which is what travels and what is stored. */
+/** The cluster's key pair, and the check for keys that anyone can sign for. */
 final class Ed25519 {
-    static final int KEY_BYTES = 32;
-
-    /** SubjectPublicKeyInfo of an Ed25519 key (RFC 8410) up to the key itself. */
-    private static final byte[] SPKI_HEAD = HexFormat.of().parseHex("302a300506032b6570032100");
-
     /** 2^255 - 19, modulo which coordinates count. */
     private static final BigInteger PRIME = BigInteger.ONE.shiftLeft(255).subtract(BigInteger.valueOf(19));
 
@@ -42,30 +34,10 @@ final class Ed25519 {
         }
     }
 
-    static byte[] raw(PublicKey key) {
-        byte[] encoded = key.getEncoded();
-        boolean fits = encoded.length == SPKI_HEAD.length + KEY_BYTES
-                && Arrays.equals(encoded, 0, SPKI_HEAD.length, SPKI_HEAD, 0, SPKI_HEAD.length);
-        if (!fits) throw new IllegalArgumentException("not an Ed25519 key");
-        return Arrays.copyOfRange(encoded, SPKI_HEAD.length, encoded.length);
-    }
-
-    /** Throws {@link IllegalArgumentException} for bytes that are no point of the curve. */
-    static PublicKey publicKey(byte[] raw) {
-        if (raw.length != KEY_BYTES) throw new IllegalArgumentException("an Ed25519 key has 32 bytes");
-        byte[] encoded = Arrays.copyOf(SPKI_HEAD, SPKI_HEAD.length + KEY_BYTES);
-        System.arraycopy(raw, 0, encoded, SPKI_HEAD.length, KEY_BYTES);
-        try {
-            return KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(encoded));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("not an Ed25519 key", e);
-        }
-    }
-
     /** Whether anybody can sign for the key, without a private one; however its point is written. */
     static boolean isOfSmallOrder(byte[] raw) {
-        byte[] bigEndian = new byte[KEY_BYTES];
-        for (int i = 0; i < KEY_BYTES; i++) bigEndian[i] = raw[KEY_BYTES - 1 - i];
+        byte[] bigEndian = new byte[PeerKey.BYTES];
+        for (int i = 0; i < PeerKey.BYTES; i++) bigEndian[i] = raw[PeerKey.BYTES - 1 - i];
         // The highest bit is the sign of the other coordinate.
         bigEndian[0] &= 0x7f;
         return OF_SMALL_ORDER.contains(new BigInteger(bigEndian).mod(PRIME));
@@ -87,17 +59,6 @@ final class Ed25519 {
             return signature.sign();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Ed25519 signing failed", e);
-        }
-    }
-
-    static boolean verifies(PublicKey key, byte[] message, byte[] signed) {
-        try {
-            Signature signature = Signature.getInstance("Ed25519");
-            signature.initVerify(key);
-            signature.update(message);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException e) {
-            return false;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.io.IOException;
@@ -141,7 +142,7 @@ class HostVerifier {
 
         private void see(X509Certificate[] chain) {
             try {
-                key = Ed25519.raw(chain[0].getPublicKey());
+                key = PeerKey.of(chain[0].getPublicKey()).toBytes();
             } catch (IllegalArgumentException e) {
                 key = null;
             }

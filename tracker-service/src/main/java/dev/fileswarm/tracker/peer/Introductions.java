@@ -58,13 +58,13 @@ public class Introductions {
     /** What the other side of an introduction is told; empty when the name was given up since. */
     public Optional<IntroducedView> toldOf(PeerName name) {
         return peers.find(name).filter(PeerInfo::hasKey).map(peer -> {
-            Credentials.Credential credential = credentials.issue(peer.name(), Text.bytes(peer.key()));
+            Credentials.Issued credential = credentials.issue(peer.name(), Text.bytes(peer.key()));
             return new IntroducedView(PeerView.of(peer, true), credential.text(), credential.expiresAt());
         });
     }
 
     private IntroductionController.IntroductionView view(PeerInfo peer, Connectivity.View view) {
-        Credentials.Credential credential = credentials.issue(peer.name(), Text.bytes(peer.key()));
+        Credentials.Issued credential = credentials.issue(peer.name(), Text.bytes(peer.key()));
         return new IntroductionController.IntroductionView(
                 PeerView.of(peer, view, true), credential.text(), credential.expiresAt());
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.tracker.invitation.Invitation;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.problem.ErrorCode;

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
 import java.util.List;
 
@@ -99,11 +100,7 @@ public record PeerInfo(
 
     /** Whether {@code signature}, in base64url, is this peer's signature over the message. */
     public boolean hasSigned(byte[] message, String signature) {
-        try {
-            return hasKey() && Ed25519.verifies(Ed25519.publicKey(Text.bytes(key)), message, Text.bytes(signature));
-        } catch (IllegalArgumentException notBase64) {
-            return false;
-        }
+        return hasKey() && PeerKey.parse(key).verifies(message, signature);
     }
 
     /** Whether others can fetch from it now. */

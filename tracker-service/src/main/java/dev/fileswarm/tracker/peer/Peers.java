@@ -205,7 +205,7 @@ public class Peers {
     }
 
     private HeartbeatAnswer answer(PeerDocument peer) {
-        Credentials.Credential fresh = freshCredential(peer);
+        Credentials.Issued fresh = freshCredential(peer);
         PeerInfo info = peer.info(clock.instant());
         return new HeartbeatAnswer(
                 clock.instant().plus(Presence.LEASE),
@@ -222,9 +222,9 @@ public class Peers {
                 info.site());
     }
 
-    private Credentials.Credential freshCredential(PeerDocument peer) {
+    private Credentials.Issued freshCredential(PeerDocument peer) {
         if (peer.key() == null || !credentials.isDue(peer.credentialUntil())) return null;
-        Credentials.Credential fresh = credentials.issue(peer.peerName(), peer.key());
+        Credentials.Issued fresh = credentials.issue(peer.peerName(), peer.key());
         peers.setCredentialUntil(peer.peerName(), fresh.expiresAt());
         return fresh;
     }

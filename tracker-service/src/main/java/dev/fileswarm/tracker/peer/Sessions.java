@@ -44,7 +44,7 @@ class Sessions {
             tokens.end(name, token.text());
             throw refused;
         }
-        Credentials.Credential credential = keyless ? null : credentials.issue(name, peer.key());
+        Credentials.Issued credential = keyless ? null : credentials.issue(name, peer.key());
         if (credential != null) peers.setCredentialUntil(name, credential.expiresAt());
         PeerDocument now = peers.find(name).orElseThrow(() -> Presence.unknown(name));
         return new SessionView(

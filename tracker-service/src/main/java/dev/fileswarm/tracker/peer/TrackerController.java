@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.TrackerFeature;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -18,6 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/tracker")
 class TrackerController {
+    static final String FEATURES = "The optional parts of the API that this tracker implements. Send a field that belongs to"
+            + " a feature only if the feature is listed. Absent before version 0.3.0.";
+
     /** The oldest agent that understands this tracker. */
     private static final String MIN_VERSION = "0.1.0";
 
@@ -65,7 +69,7 @@ class TrackerController {
                     requiredMode = Schema.RequiredMode.REQUIRED)
             String clusterKey,
 
-            @ArraySchema(arraySchema = @Schema(description = Features.DESCRIPTION))
+            @ArraySchema(arraySchema = @Schema(description = FEATURES))
             List<String> features) {}
 
     @Operation(
@@ -83,6 +87,6 @@ class TrackerController {
                 clock.instant(),
                 Presence.LEASE.toSeconds(),
                 cluster.publicKey(),
-                Features.NAMES);
+                TrackerFeature.LISTED_NAMES);
     }
 }

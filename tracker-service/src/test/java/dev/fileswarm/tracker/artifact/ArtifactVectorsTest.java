@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Payloads;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.SignatureVectors;
 import dev.fileswarm.tracker.peer.PeerInfo;
@@ -56,10 +57,10 @@ class ArtifactVectorsTest {
         VersionDocument version = Api.JSON
                 .treeToValue(request.set("tag", tag), PublishRequest.class)
                 .toDocument(id, "member");
-        String cluster = VECTORS.get("cluster").asString();
+        Payloads payloads = new Payloads(VECTORS.get("cluster").asString());
 
-        byte[] versionPayload = SignedPayloads.ofVersion(cluster, id, version);
-        byte[] tagPayload = SignedPayloads.ofTagMove(cluster, id, version.tag(), version.tree());
+        byte[] versionPayload = version.payload(payloads, id);
+        byte[] tagPayload = version.tag().payload(payloads, id, version.tree());
 
         assertThat(versionPayload)
                 .asString(StandardCharsets.UTF_8)
@@ -83,7 +84,7 @@ class ArtifactVectorsTest {
         WritersDocument list =
                 Api.JSON.treeToValue(request, WritersRequest.class).toDocument(id, "member");
 
-        byte[] payload = SignedPayloads.ofWriters(VECTORS.get("cluster").asString(), id, list);
+        byte[] payload = list.payload(new Payloads(VECTORS.get("cluster").asString()), id);
 
         assertThat(payload)
                 .asString(StandardCharsets.UTF_8)
@@ -95,7 +96,7 @@ class ArtifactVectorsTest {
     void builds_the_same_payload_for_a_writer_key_and_accepts_its_proof() {
         JsonNode vector = SignatureVectors.at("/writerKey");
 
-        byte[] payload = SignedPayloads.ofWriterKey(SignatureVectors.TRACKER_ID, SignatureVectors.MEMBER);
+        byte[] payload = new Payloads(SignatureVectors.TRACKER_ID).ofWriterKey(SignatureVectors.MEMBER.key());
 
         assertThat(payload)
                 .asString(StandardCharsets.UTF_8)
@@ -121,7 +122,7 @@ class ArtifactVectorsTest {
                 null,
                 null);
 
-        assertThat(readers.scope()).isEqualTo(vector.get("scope").asString());
+        assertThat(readers.scope().id()).isEqualTo(vector.get("scope").asString());
     }
 
     @ParameterizedTest(name = "{index}")

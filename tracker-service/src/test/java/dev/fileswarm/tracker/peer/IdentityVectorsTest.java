@@ -6,14 +6,16 @@ import static dev.fileswarm.tracker.SignatureVectors.at;
 import static dev.fileswarm.tracker.SignatureVectors.bytes;
 import static dev.fileswarm.tracker.SignatureVectors.text;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Proof;
+import dev.fileswarm.protocol.signing.Purpose;
+import dev.fileswarm.protocol.signing.Scope;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
-import dev.fileswarm.tracker.problem.ProblemException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -72,10 +74,9 @@ class IdentityVectorsTest {
                 vector.get("udpPort").asInt());
         String signature = vector.get("signature").asString();
 
-        assertThat(proof.statement()).isEqualTo(vector.get("payload").asString());
-        assertThatNoException().isThrownBy(() -> proof.check(bytes("/member/publicKey"), signature));
-        assertThatThrownBy(() -> proof.check(bytes("/cluster/publicKey"), signature))
-                .isInstanceOf(ProblemException.class);
+        assertThat(proof.payload()).asString(StandardCharsets.UTF_8).isEqualTo(vector.get("payload").asString());
+        assertThat(PeerKey.of(bytes("/member/publicKey")).verifies(proof.payload(), signature)).isTrue();
+        assertThat(PeerKey.of(bytes("/cluster/publicKey")).verifies(proof.payload(), signature)).isFalse();
     }
 
     @Test
@@ -87,8 +88,7 @@ class IdentityVectorsTest {
     @ParameterizedTest(name = "{index}")
     @FieldSource("GRANTS")
     void issues_the_same_grant(JsonNode vector) {
-        String grant = credentials.grant(
-                vector.get("scope").asString(),
+        String grant = credentials.grant(new Scope(vector.get("scope").asString()),
                 MEMBER.key(),
                 vector.get("epoch").asLong());
 

@@ -4,6 +4,7 @@ import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
@@ -231,8 +232,7 @@ class PeersTest {
         String[] parts = session.text("credential").split("\\.");
         byte[] payload = Base64.getUrlDecoder().decode(parts[0]);
         byte[] key = Base64.getUrlDecoder().decode(about.path("clusterKey").asString());
-        assertThat(Ed25519.verifies(
-                        Ed25519.publicKey(key), payload, Base64.getUrlDecoder().decode(parts[1])))
+        assertThat(PeerKey.of(key).verifies(payload, parts[1]))
                 .isTrue();
         Instant expires = Instant.parse(session.text("credentialExpiresAt"));
         assertThat(new String(payload, StandardCharsets.UTF_8).split("\n"))

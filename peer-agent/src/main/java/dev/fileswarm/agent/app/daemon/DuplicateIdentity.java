@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transport.Dialer;
 import dev.fileswarm.agent.peer.transport.Link;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.peer.transport.LinkHandler;
 import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

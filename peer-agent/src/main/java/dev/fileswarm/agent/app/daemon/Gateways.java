@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.http.ArtifactReader;
@@ -36,6 +35,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

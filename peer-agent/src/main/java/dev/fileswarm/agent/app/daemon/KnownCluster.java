@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerInfo;
 import dev.fileswarm.agent.tracker.UnreadableAnswerException;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

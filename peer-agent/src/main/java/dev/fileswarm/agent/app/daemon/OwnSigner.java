@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.Signer;
+import dev.fileswarm.protocol.signing.PeerKey;
 
 /** Lets the tracker's client sign with the identity that links prove. */
 public record OwnSigner(PeerIdentity identity) implements Signer {

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
@@ -34,6 +33,7 @@ import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.base.model;
 
 import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.base.model;
 
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import org.jspecify.annotations.NullMarked;
 
 /** A content as part of a scope. The same bytes in two scopes are fetched and stored separately. */

@@ -4,9 +4,9 @@ import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
-import dev.fileswarm.agent.tracker.JoinLink;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.JoinSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class Enrollment {
 
     /** Whether the settings hold an invitation that has not been redeemed. */
     public static boolean isPending(Config config) {
-        return config.text(SECRET).filter(JoinLink::isInvitation).isPresent();
+        return config.text(SECRET).filter(JoinSecret::isOfInvitation).isPresent();
     }
 
     /** Registers or signs in, saves the name that the tracker gave, and forgets the invitation. */

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.CertificatePin;
 import dev.fileswarm.agent.tracker.JoinLink;
 import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.protocol.signing.JoinSecret;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,7 @@ public record JoinEnvironment(Surroundings surroundings) {
     }
 
     private @Nullable String secretOf(JoinLink given) {
-        return isSet(SECRET_FILE) ? JoinLink.secretFrom(secret(SECRET_FILE)) : given.secret();
+        return isSet(SECRET_FILE) ? JoinSecret.derivedFrom(secret(SECRET_FILE)) : given.secret();
     }
 
     /** The link's address with the key of the certificate file; empty without such a file. */

@@ -7,7 +7,7 @@ import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;

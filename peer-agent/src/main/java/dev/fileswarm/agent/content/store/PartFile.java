@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -9,6 +8,7 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.content.store;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

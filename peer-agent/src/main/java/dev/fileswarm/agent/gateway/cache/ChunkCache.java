@@ -2,7 +2,6 @@ package dev.fileswarm.agent.gateway.cache;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.peer.selection.Demand;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
@@ -13,6 +12,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -16,6 +15,7 @@ import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.sharing.bucket.ArchivedVersion;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

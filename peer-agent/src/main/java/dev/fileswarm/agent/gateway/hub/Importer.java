@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -25,6 +24,7 @@ import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;

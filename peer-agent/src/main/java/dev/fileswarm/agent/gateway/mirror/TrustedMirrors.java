@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.gateway.hub.HubRepository;
 import dev.fileswarm.agent.gateway.hub.RepositoryPattern;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.peer.transport.Dialer;
 import dev.fileswarm.agent.peer.transport.Link;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;

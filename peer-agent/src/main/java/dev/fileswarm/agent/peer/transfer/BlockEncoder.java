@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.peer.delta.DeltaEncoder;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.DeltaBlocks;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.Request;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

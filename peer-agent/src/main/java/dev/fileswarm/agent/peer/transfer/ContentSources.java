@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.peer.transport.Dialer;
 import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.peer.delta.LocalBase;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.signing.Scope;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

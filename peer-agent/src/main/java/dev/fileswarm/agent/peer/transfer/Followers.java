@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

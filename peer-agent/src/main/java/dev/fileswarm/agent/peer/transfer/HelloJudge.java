@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Credential;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.session.HelloCheck.Rejection;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.Hello;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Credential;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.Optional;
 import java.util.function.Predicate;
 

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.wire.LaneControl;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.selection.FirstCopies;
 import dev.fileswarm.agent.peer.wire.CloseReason;
@@ -10,6 +9,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

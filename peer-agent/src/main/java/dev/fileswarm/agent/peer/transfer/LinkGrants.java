@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Grant;
-import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.PresentGrant;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Grant;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

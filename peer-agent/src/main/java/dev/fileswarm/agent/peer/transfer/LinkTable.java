@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.peer.session.HelloCheck.Rejection;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transport.FrameChannel;
 import dev.fileswarm.agent.peer.transport.Lane;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Grant;
-import dev.fileswarm.agent.base.model.Scope;
+import dev.fileswarm.protocol.signing.Grant;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.session.Action;
 import dev.fileswarm.agent.peer.session.HelloCheck;
@@ -33,6 +31,8 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.session.HelloCheck;
@@ -19,6 +17,8 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;

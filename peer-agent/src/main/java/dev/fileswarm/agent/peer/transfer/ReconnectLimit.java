@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.LinkedHashMap;
 
 /**

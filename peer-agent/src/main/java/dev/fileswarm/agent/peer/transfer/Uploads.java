@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.peer.transfer;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Busy;
@@ -16,6 +15,7 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.transport;
 
-import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.OptionalLong;
 

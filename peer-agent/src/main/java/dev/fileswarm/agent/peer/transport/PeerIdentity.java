@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.transport;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

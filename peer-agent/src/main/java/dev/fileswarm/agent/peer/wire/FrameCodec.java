@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.Grant;
+import dev.fileswarm.protocol.signing.Grant;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.Credential;
-import dev.fileswarm.agent.base.model.Grant;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Credential;
+import dev.fileswarm.protocol.signing.Grant;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.Grant;
 import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.signing.Grant;
 
 /** The kinds of frames with their code, and the bounds of their length (type and body) which are checked first. */
 enum FrameType {

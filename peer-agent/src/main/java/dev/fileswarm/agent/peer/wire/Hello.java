@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.Credential;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Credential;
 
 /**
  * The first frame, from both sides.

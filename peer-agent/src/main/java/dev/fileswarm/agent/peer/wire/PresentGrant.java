@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.peer.wire;
 
-import dev.fileswarm.agent.base.model.Grant;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Grant;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 

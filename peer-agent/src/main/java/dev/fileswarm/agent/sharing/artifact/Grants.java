@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.Grant;
-import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.peer.transfer.OwnGrants;
 import dev.fileswarm.agent.tracker.ArtifactClient;
@@ -15,6 +12,9 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.Grant;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;

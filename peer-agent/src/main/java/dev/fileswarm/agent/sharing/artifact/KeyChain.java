@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.tracker.SignedSuccession;
 import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.tracker.Json;
 import dev.fileswarm.agent.tracker.PeerInfo;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.tracker.SuccessionClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

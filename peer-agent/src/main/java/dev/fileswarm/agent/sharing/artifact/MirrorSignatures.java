@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 
 /** Signs and verifies the records of mirrors, whose keys are pinned like those of owners. Thread-safe. */

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.SignedSuccession;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

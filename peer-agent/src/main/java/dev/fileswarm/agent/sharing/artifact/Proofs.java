@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.Grant;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ReaderList;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.Grant;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.SignedTag;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 
 /** Removes this peer's tags, versions and artifacts, and records that in the history. Not thread-safe. */
 final class Remover {

@@ -1,30 +1,25 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.SignedSuccession;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.Signer;
-import dev.fileswarm.protocol.content.Digest;
-import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
-import java.nio.charset.StandardCharsets;
+import dev.fileswarm.protocol.signing.Payloads;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and checks the signatures of versions, tag moves and lists of writers in one cluster. docs/internals/artifacts.md specifies the payloads. */
+/** Creates and checks the signatures of versions, tag moves and lists of writers in one cluster. */
 final class Signatures {
-    private final String trackerId;
+    private final Payloads payloads;
 
     Signatures(String trackerId) {
-        this.trackerId = trackerId;
+        this.payloads = new Payloads(trackerId);
     }
 
     SignedVersion sign(SignedVersion version, Signer signer) {
@@ -64,151 +59,72 @@ final class Signatures {
 
     /** The proof that the member with this key holds the writer key. */
     String prove(WriterKey writer, PeerKey member) {
-        return encode(writer.sign(new Payload("fileswarm-writer-key/1")
-                .field("cluster", trackerId)
-                .field("member-key", member)
-                .finish(Map.of())));
+        return encode(writer.sign(payloads.ofWriterKey(member.toString())));
     }
 
     boolean isValid(SignedVersion version, PeerKey key) {
-        return verifies(key, payload(version), version.signature());
+        return key.verifies(payload(version), version.signature());
     }
 
     /** Checks the move alone: its version may have another signer. */
     boolean isValid(SignedTag tag, PeerKey key) {
-        return verifies(key, payload(tag), tag.signature());
+        return key.verifies(payload(tag), tag.signature());
     }
 
     boolean isValid(SignedWriters list, PeerKey key) {
-        return verifies(key, payload(list), list.signature());
+        return key.verifies(payload(list), list.signature());
     }
 
     /** Checks the signatures that a succession has, and that they cover the limits that it shows. */
     boolean isValid(SignedSuccession change) {
         byte[] payload = payload(change);
-        return verifies(change.newKey(), payload, change.signature())
-                && (change.formerSignature() == null || verifies(change.formerKey(), payload, change.formerSignature()))
+        return change.newKey().verifies(payload, change.signature())
+                && (change.formerSignature() == null || change.formerKey().verifies(payload, change.formerSignature()))
                 && change.artifacts().stream().map(Signatures::digest).allMatch(Set.copyOf(change.digests())::contains);
     }
 
     /** Checks a record against the key that it names. */
     boolean isValid(PeerName mirror, MirrorRecord record) {
         try {
-            return verifies(PeerKey.parse(record.key()), payload(mirror, record), record.signature());
+            return PeerKey.parse(record.key()).verifies(payload(mirror, record), record.signature());
         } catch (IllegalArgumentException notAKey) {
             return false;
         }
     }
 
     byte[] payload(PeerName mirror, MirrorRecord record) {
-        return new Payload("fileswarm-mirror/1")
-                .field("cluster", trackerId)
-                .field("mirror", mirror.lowerCase())
-                .field("kind", record.kind())
-                .field("repository", record.repository())
-                .field("name", record.name())
-                .field("value", record.value())
-                .field("path", record.path())
-                .field("discarded-at", record.discardedAt())
-                .field("time", record.time())
-                .finish(Map.of());
+        return payloads.ofMirrorRecord(
+                mirror, record.kind(), record.repository(), record.name(), record.value(), record.path(), record.discardedAt(), record.time());
     }
 
     byte[] payload(SignedVersion version) {
-        return start("fileswarm-version/1", version.owner(), version.name())
-                .field("number", version.number())
-                .field("tree", version.tree())
-                .field("body", version.body())
-                .field("size", version.size())
-                .field("files", version.files())
-                .field("time", version.time().toEpochMilli())
-                .field("message", version.message())
-                .finish(version.attributes());
+        return payloads.ofVersion(
+                version.owner(), version.name().value(), version.number(), version.tree(), version.body().toString(),
+                version.size(), version.files(), version.time(), version.message(), version.attributes());
     }
 
     byte[] payload(SignedTag tag) {
-        return start("fileswarm-tag/1", tag.version().owner(), tag.version().name())
-                .field("tag", tag.name())
-                .field("number", tag.version().number())
-                .field("tree", tag.version().tree())
-                .field("counter", tag.counter())
-                .finish(tag.attributes());
+        SignedVersion version = tag.version();
+        return payloads.ofTagMove(
+                version.owner(), version.name().value(), tag.name(), version.number(), version.tree(), tag.counter(), tag.attributes());
     }
 
     byte[] payload(SignedWriters list) {
-        Payload payload =
-                start("fileswarm-writers/1", list.owner(), list.name()).field("counter", list.counter());
-        for (SignedWriters.Writer writer : list.writers()) {
-            payload.field("writer", writer.name().lowerCase()).field("key", writer.key());
-            if (writer.lastNumber() != null) payload.field("last-number", writer.lastNumber());
-            if (writer.lastCounter() != null) payload.field("last-counter", writer.lastCounter());
-        }
-        return payload.finish(Map.of());
+        List<Payloads.Writer> writers = list.writers().stream()
+                .map(one -> new Payloads.Writer(one.name().value(), one.key().toString(), one.lastNumber(), one.lastCounter()))
+                .toList();
+        return payloads.ofWriters(list.owner(), list.name().value(), list.counter(), writers);
     }
 
     byte[] payload(SignedSuccession change) {
-        Payload payload = new Payload("fileswarm-succession/1")
-                .field("cluster", trackerId)
-                .field("owner", change.owner().lowerCase())
-                .field("former-key", change.formerKey())
-                .field("new-key", change.newKey());
-        change.digests().stream().sorted().forEach(digest -> payload.field("artifact", digest));
-        return payload.finish(Map.of());
+        return payloads.ofSuccession(change.owner(), change.formerKey().toString(), change.newKey().toString(), change.digests());
     }
 
     private static String digest(SignedSuccession.Limit limit) {
-        byte[] payload = new Payload("fileswarm-succession-artifact/1")
-                .field("salt", limit.salt())
-                .field("name", limit.name())
-                .field("last-number", limit.lastNumber())
-                .field("last-counter", limit.lastCounter())
-                .finish(Map.of());
-        return HexFormat.of().formatHex(Digest.newSha256().digest(payload));
-    }
-
-    private Payload start(String domain, PeerName owner, ArtifactName name) {
-        return new Payload(domain)
-                .field("cluster", trackerId)
-                .field("owner", owner.lowerCase())
-                .field("name", name);
+        return Payloads.digestOfLimit(limit.salt(), limit.name().value(), limit.lastNumber(), limit.lastCounter());
     }
 
     private static String encode(byte[] signature) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
-    }
-
-    private static boolean verifies(PeerKey key, byte[] payload, String signature) {
-        try {
-            return key.verifies(payload, Base64.getUrlDecoder().decode(signature));
-        } catch (IllegalArgumentException notBase64) {
-            return false;
-        }
-    }
-
-    /** A domain line followed by length-prefixed fields, so that no value can be read as another field. */
-    private static final class Payload {
-        private final StringBuilder text;
-
-        Payload(String domain) {
-            text = new StringBuilder(domain).append('\n');
-        }
-
-        Payload field(String name, Object value) {
-            String string = value.toString();
-            int length = string.getBytes(StandardCharsets.UTF_8).length;
-            text.append(name)
-                    .append(' ')
-                    .append(length)
-                    .append(' ')
-                    .append(string)
-                    .append('\n');
-            return this;
-        }
-
-        byte[] finish(Map<String, String> attributes) {
-            new TreeMap<>(attributes)
-                    .forEach((key, value) -> field("attribute", key).field("value", value));
-            return text.toString().getBytes(StandardCharsets.UTF_8);
-        }
     }
 }

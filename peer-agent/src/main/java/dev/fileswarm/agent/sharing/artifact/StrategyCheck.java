@@ -6,7 +6,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.Reference;
 
 /** Refuses a strategy that the cluster would ignore, or could not begin. Thread-safe. */

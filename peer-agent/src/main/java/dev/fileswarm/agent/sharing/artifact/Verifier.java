@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -12,6 +11,7 @@ import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.HashSet;

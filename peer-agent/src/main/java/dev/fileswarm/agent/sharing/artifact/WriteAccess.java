@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.HashMap;
 import java.util.Map;
 

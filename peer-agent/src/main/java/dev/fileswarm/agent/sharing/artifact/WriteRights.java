@@ -8,7 +8,7 @@ import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.Clock;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.tracker.Signer;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactWriter;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

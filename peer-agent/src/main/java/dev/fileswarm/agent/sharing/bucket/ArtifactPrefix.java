@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.sharing.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
@@ -10,6 +8,8 @@ import dev.fileswarm.agent.tracker.Json;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

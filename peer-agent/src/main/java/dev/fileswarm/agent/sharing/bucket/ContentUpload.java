@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
@@ -11,6 +10,7 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.TreeRequest;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

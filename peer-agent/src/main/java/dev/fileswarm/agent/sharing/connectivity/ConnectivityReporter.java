@@ -9,7 +9,7 @@ import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.offer;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.service.Notice;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.sharing.people;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Notice;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.swarm.library;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 
 /** A source of verified bytes of one content, the reason why the agent has it, and who may read it. */
 public record Hold(ContentSource source, Reason reason, Scope scope) {

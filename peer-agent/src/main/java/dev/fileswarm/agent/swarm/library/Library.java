@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.swarm.library;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

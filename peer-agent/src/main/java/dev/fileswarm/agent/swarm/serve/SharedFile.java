@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.swarm.serve;
 
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
@@ -14,6 +13,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.swarm.serve;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -18,6 +17,7 @@ import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;

@@ -3,6 +3,9 @@ package dev.fileswarm.agent.base.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.protocol.signing.Grant;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;

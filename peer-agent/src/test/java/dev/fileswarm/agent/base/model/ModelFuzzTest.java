@@ -8,6 +8,8 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Credential;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;

@@ -3,9 +3,9 @@ package dev.fileswarm.agent.peer.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static dev.fileswarm.agent.peer.transfer.TcpLanes.Direction.INBOUND;
 import static dev.fileswarm.agent.peer.transfer.TcpLanes.Direction.OUTBOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transport.Lanes;
@@ -20,6 +19,7 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

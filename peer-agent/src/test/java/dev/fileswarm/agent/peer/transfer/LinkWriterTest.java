@@ -3,7 +3,6 @@ package dev.fileswarm.agent.peer.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transport.FrameChannel;
 import dev.fileswarm.agent.peer.wire.Frame;
@@ -12,6 +11,7 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

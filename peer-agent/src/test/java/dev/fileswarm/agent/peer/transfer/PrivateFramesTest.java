@@ -2,9 +2,6 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Grant;
-import dev.fileswarm.agent.base.model.PeerKey;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.peer.delta.LocalBase;
@@ -14,6 +11,9 @@ import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Grant;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

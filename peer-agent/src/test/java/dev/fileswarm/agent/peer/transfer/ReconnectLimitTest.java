@@ -2,8 +2,8 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

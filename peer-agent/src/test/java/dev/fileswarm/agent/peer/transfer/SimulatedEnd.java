@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.peer.session.Action;
 import dev.fileswarm.agent.peer.session.HelloCheck;
 import dev.fileswarm.agent.peer.session.Session;
@@ -25,6 +24,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collection;

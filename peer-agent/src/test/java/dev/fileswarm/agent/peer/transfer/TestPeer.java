@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transport.Lanes;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.peer.transport.udp.DatagramSettings;
 import dev.fileswarm.agent.peer.transport.udp.DatagramTransport;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.session.SessionTimes;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

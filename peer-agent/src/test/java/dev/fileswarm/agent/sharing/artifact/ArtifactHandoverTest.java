@@ -2,7 +2,6 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.sharing.artifact.ArtifactHandover.TagAction;
 import dev.fileswarm.agent.sharing.artifact.ArtifactHandover.TagPlan;
 import dev.fileswarm.agent.tracker.Json;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

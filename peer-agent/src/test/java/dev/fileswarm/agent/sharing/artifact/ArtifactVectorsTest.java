@@ -3,7 +3,6 @@ package dev.fileswarm.agent.sharing.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.FakeTracker;
@@ -16,6 +15,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

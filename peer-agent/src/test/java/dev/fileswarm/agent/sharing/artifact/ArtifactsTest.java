@@ -6,7 +6,6 @@ import static dev.fileswarm.agent.sharing.artifact.ArtifactAgents.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentException.Kind;
@@ -22,6 +21,7 @@ import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -2,13 +2,13 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,6 @@ import static dev.fileswarm.agent.sharing.artifact.ArtifactAgents.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.FakeTracker;
@@ -17,6 +16,7 @@ import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.SignedTag;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.NoAnnouncements;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

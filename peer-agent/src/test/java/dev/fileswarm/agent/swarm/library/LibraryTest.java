@@ -2,7 +2,6 @@ package dev.fileswarm.agent.swarm.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -12,6 +11,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

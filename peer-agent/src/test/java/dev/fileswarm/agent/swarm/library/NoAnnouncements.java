@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.swarm.library;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 
 /** For a library without a tracker and without peers. */
 public record NoAnnouncements() implements Library.Announcements {

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.swarm.serve;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.swarm.library.Hold;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.util.ArrayList;
 import java.util.List;
 

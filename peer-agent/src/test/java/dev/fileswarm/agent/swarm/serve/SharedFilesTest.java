@@ -3,7 +3,6 @@ package dev.fileswarm.agent.swarm.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.TestContent;
@@ -20,6 +19,7 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

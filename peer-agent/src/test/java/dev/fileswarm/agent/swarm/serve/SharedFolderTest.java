@@ -3,13 +3,13 @@ package dev.fileswarm.agent.swarm.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.Command;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.sharing.artifact.KeyChains;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.OwnSigner;
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -18,6 +17,7 @@ import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -10,7 +10,7 @@ import dev.fileswarm.agent.service.OldVersion;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.OldVersions;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

@@ -11,7 +11,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.Invitation;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.Comparator;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.hub;
 
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -34,6 +33,7 @@ import dev.fileswarm.agent.sharing.s3.AwsVariables;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.tracker.ReaderList;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

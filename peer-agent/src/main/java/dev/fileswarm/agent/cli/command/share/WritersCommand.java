@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
@@ -18,6 +17,7 @@ import dev.fileswarm.agent.service.WriterChange;
 import dev.fileswarm.agent.sharing.artifact.WriterKey;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.LeftFile;
@@ -28,6 +27,7 @@ import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.tracker.Announcer;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.peer.transport.tcp;
 
-import dev.fileswarm.agent.base.model.PeerKey;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

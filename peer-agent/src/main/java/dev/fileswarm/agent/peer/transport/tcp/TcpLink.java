@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.peer.transport.tcp;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Frame;
 import dev.fileswarm.agent.peer.wire.FrameCodec;
 import dev.fileswarm.agent.peer.wire.WireException;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

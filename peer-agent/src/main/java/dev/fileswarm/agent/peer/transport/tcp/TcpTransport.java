@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.peer.transport.tcp;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transport.Dialer;
 import dev.fileswarm.agent.peer.transport.Link;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.peer.transport.LinkHandler;
 import dev.fileswarm.agent.peer.transport.Listener;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.Traffic;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.BindException;

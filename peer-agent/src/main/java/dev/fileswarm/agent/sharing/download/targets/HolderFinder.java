@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.peer.selection.SiteView;
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
 import dev.fileswarm.agent.swarm.download.engine.Neighborhood;
@@ -22,6 +21,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

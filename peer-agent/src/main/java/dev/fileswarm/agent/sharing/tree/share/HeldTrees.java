@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

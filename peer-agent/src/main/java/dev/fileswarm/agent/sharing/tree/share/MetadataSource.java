@@ -2,7 +2,6 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.hash.ChunkHasher;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -16,6 +15,7 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;

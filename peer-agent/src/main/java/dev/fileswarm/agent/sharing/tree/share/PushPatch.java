@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.hash.ChunkHasher;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -21,6 +20,7 @@ import dev.fileswarm.agent.swarm.tree.reuse.LocalFile;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

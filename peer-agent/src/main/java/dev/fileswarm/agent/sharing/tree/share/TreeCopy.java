@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.LeftFile;
@@ -36,6 +35,7 @@ import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.OwnFiles;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

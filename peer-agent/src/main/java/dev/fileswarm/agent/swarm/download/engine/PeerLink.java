@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Accepted;
 import dev.fileswarm.agent.peer.delta.LocalBase;
@@ -14,6 +13,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.List;
 
 /**

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.values.Rates;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.swarm.serve.FolderScan;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

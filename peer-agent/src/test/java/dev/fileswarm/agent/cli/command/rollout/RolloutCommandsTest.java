@@ -10,7 +10,7 @@ import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
-import dev.fileswarm.agent.tracker.TrackerFeature;
+import dev.fileswarm.protocol.TrackerFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.sharing.download.targets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -21,6 +20,7 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.swarm.download.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.swarm.download.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.store.Accepted;
 import dev.fileswarm.agent.peer.wire.CloseReason;
@@ -16,6 +15,7 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

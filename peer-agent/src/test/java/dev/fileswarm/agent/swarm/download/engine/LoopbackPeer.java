@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
@@ -19,6 +18,7 @@ import dev.fileswarm.agent.peer.transport.udp.DatagramSettings;
 import dev.fileswarm.agent.peer.transport.udp.DatagramTransport;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.swarm.download.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Scope;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -14,6 +13,7 @@ import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.swarm.download.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

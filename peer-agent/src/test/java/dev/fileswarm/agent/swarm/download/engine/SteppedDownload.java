@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.PeerKey;
 import dev.fileswarm.agent.content.store.Accepted;
 import dev.fileswarm.agent.peer.selection.SiteView;
 import dev.fileswarm.agent.peer.transfer.Follower;
@@ -14,6 +13,7 @@ import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,8 @@
-package dev.fileswarm.tracker.peer;
+package dev.fileswarm.protocol.signing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 
 class JoinSecretTest {
@@ -12,6 +13,6 @@ class JoinSecretTest {
 
     @Test
     void it_is_another_one_each_time() {
-        assertThat(JoinSecret.random()).hasSize(24).isNotEqualTo(JoinSecret.random());
+        assertThat(JoinSecret.random(new SecureRandom())).hasSize(24).isNotEqualTo(JoinSecret.random(new SecureRandom()));
     }
 }

@@ -1,12 +1,9 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.signing;
 
 import dev.fileswarm.protocol.content.Digest;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,12 +11,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id 32 hex digits; empty for {@link #PUBLIC}
  */
-@NullMarked
 public record Scope(String id) {
     /** The signed attribute that makes a version private. Its value is the salt of the artifact's list of readers. */
     public static final String ATTRIBUTE = "private";
 
-    private static final int ID_BYTES = 16;
+    private static final int ID_DIGITS = 32;
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{32}");
 
     public static final Scope PUBLIC = new Scope("");
@@ -33,8 +29,7 @@ public record Scope(String id) {
         String salt = attributes.getOrDefault(ATTRIBUTE, "");
         if (!HEX.matcher(salt).matches()) return PUBLIC;
         String text = String.join("\n", "fileswarm-scope/1", owner.toLowerCase(Locale.ROOT), name, salt);
-        byte[] hash = Digest.newSha256().digest(text.getBytes(StandardCharsets.UTF_8));
-        return new Scope(HexFormat.of().formatHex(hash, 0, ID_BYTES));
+        return new Scope(Digest.sha256(text).toString().substring(0, ID_DIGITS));
     }
 
     /** The inverse of {@link #toStored}. */

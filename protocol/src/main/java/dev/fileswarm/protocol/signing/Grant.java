@@ -1,10 +1,10 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.signing;
 
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.jspecify.annotations.NullMarked;
+import java.util.function.UnaryOperator;
 
 /**
  * The cluster's signed statement that a key may read a scope (docs/internals/wire-protocol.md, "Grants").
@@ -12,12 +12,17 @@ import org.jspecify.annotations.NullMarked;
  * @param text the whole grant as it is sent
  * @param epoch increases when a reader is removed
  */
-@NullMarked
 public record Grant(String text, Scope scope, PeerKey key, long epoch, Instant expiresAt) {
     public static final int MAX_TEXT_BYTES = 512;
 
     private static final String HEADER = "fileswarm-grant/1";
     private static final Duration MIN_EXTENSION = Duration.ofMinutes(30);
+
+    /** Returns the text of a new grant. */
+    public static String issue(
+            Scope scope, PeerKey key, long epoch, Instant expiresAt, UnaryOperator<byte[]> clusterSigner) {
+        return Credential.signed(clusterSigner, HEADER, scope.id(), key, epoch, expiresAt.getEpochSecond());
+    }
 
     /** Parses a grant; empty if it is malformed or the cluster has not signed it. It may have expired. */
     public static Optional<Grant> verify(String text, PeerKey clusterKey) {

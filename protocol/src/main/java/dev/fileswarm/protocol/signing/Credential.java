@@ -1,10 +1,13 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.signing;
 
 import dev.fileswarm.protocol.name.PeerName;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The tracker's signed word that a name belongs to a key, by which peers check each other while the tracker is away
@@ -27,7 +30,20 @@ public record Credential(String text, String trackerId, PeerName name, PeerKey k
         return new Credential(text, lines[1], new PeerName(lines[2]), PeerKey.parse(lines[3]), expiry(lines[4]));
     }
 
-    /** Verifies the envelope that credentials and grants share, and returns its five lines. */
+    /** Returns the text of a new credential. */
+    public static String issue(
+            String trackerId, PeerName name, PeerKey key, Instant expiresAt, UnaryOperator<byte[]> clusterSigner) {
+        return signed(clusterSigner, HEADER, trackerId, name, key, expiresAt.getEpochSecond());
+    }
+
+    /** Signs lines into the envelope that credentials and grants share. */
+    static String signed(UnaryOperator<byte[]> clusterSigner, Object... lines) {
+        byte[] payload = Stream.of(lines).map(Object::toString).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8);
+        Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+        return base64.encodeToString(payload) + "." + base64.encodeToString(clusterSigner.apply(payload));
+    }
+
+    /** Verifies the envelope, and returns its five lines. */
     static String[] signedLines(String text, PeerKey clusterKey, String header) {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 2 || text.length() > MAX_TEXT_BYTES) {

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.base.model;
+package dev.fileswarm.protocol.signing;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -8,6 +8,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** A peer's (or a cluster's) Ed25519 public key: 32 bytes (RFC 8032). */
 public final class PeerKey {
@@ -34,7 +35,7 @@ public final class PeerKey {
         return new PeerKey(Base64.getUrlDecoder().decode(base64Url));
     }
 
-    /** @throws IllegalArgumentException if the key is not an Ed25519 key */
+    /** Throws {@link IllegalArgumentException} if the key is not an Ed25519 key. */
     public static PeerKey of(PublicKey key) {
         byte[] encoded = key.getEncoded();
         if (encoded.length != SPKI_HEADER.length + BYTES
@@ -70,6 +71,15 @@ public final class PeerKey {
         }
     }
 
+    /** The same for a signature in base64url. */
+    public boolean verifies(byte[] message, String signature) {
+        try {
+            return verifies(message, Base64.getUrlDecoder().decode(signature));
+        } catch (IllegalArgumentException notBase64) {
+            return false;
+        }
+    }
+
     /** The key in base64url without padding. */
     @Override
     public String toString() {
@@ -77,7 +87,7 @@ public final class PeerKey {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof PeerKey key && Arrays.equals(bytes, key.bytes);
     }
 
