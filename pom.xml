@@ -20,6 +20,7 @@
         <module>protocol</module>
         <module>tracker-service</module>
         <module>peer-agent</module>
+        <module>simulation</module>
         <module>end-to-end</module>
         <module>load</module>
     </modules>
@@ -35,6 +36,7 @@
         <spring-modulith.version>2.1.1</spring-modulith.version>
         <bucket4j.version>8.19.0</bucket4j.version>
         <springdoc.version>3.1.1</springdoc.version>
+        <swagger-annotations.version>2.2.55</swagger-annotations.version>
         <mongo-java-server.version>1.47.0</mongo-java-server.version>
         <bouncycastle.version>1.86</bouncycastle.version>
         <picocli.version>4.7.7</picocli.version>
@@ -106,6 +108,11 @@
                 <groupId>org.springdoc</groupId>
                 <artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
                 <version>${springdoc.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.swagger.core.v3</groupId>
+                <artifactId>swagger-annotations-jakarta</artifactId>
+                <version>${swagger-annotations.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.commonmark</groupId>

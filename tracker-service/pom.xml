@@ -132,12 +132,6 @@
             <artifactId>testcontainers</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- The agent's value types need it, which the simulation of rollouts compiles. -->
-        <dependency>
-            <groupId>org.jline</groupId>
-            <artifactId>jline-reader</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -152,28 +146,6 @@
             </resource>
         </resources>
         <plugins>
-            <!-- The simulation of rollouts runs the agent's state machine. Its sources are compiled with the tests, because a
-                 dependency would bring the agent's libraries and resources, and keep the two modules from building in parallel. -->
-            <plugin>
-                <artifactId>maven-compiler-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>default-testCompile</id>
-                        <configuration>
-                            <compileSourceRoots>
-                                <root>${project.build.testSourceDirectory}</root>
-                                <root>${project.basedir}/../peer-agent/src/main/java</root>
-                            </compileSourceRoots>
-                            <testIncludes>
-                                <include>dev/fileswarm/tracker/**/*.java</include>
-                                <include>dev/fileswarm/agent/fleet/subscription/state/*.java</include>
-                                <include>dev/fileswarm/agent/tracker/TagHistory.java</include>
-                            </testIncludes>
-                            <implicit>class</implicit>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
             <plugin>
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
@@ -287,6 +259,18 @@
                 <configuration>
                     <classesDirectory>${beans.directory}/classes</classesDirectory>
                 </configuration>
+                <executions>
+                    <!-- For the simulation, which cannot load classes from the executable jar. -->
+                    <execution>
+                        <id>classes</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                        <configuration>
+                            <classifier>classes</classifier>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.springframework.boot</groupId>

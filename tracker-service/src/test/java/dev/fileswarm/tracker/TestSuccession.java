@@ -56,6 +56,7 @@ public final class TestSuccession {
         return Digest.sha256("fileswarm-succession-artifact/1\n"
                         + TestVersion.fields("salt", limit.get("salt"), "name", limit.get("name"))
                         + TestVersion.fields(
-                                "last-number", limit.get("lastNumber"), "last-counter", limit.get("lastCounter"))).toString();
+                                "last-number", limit.get("lastNumber"), "last-counter", limit.get("lastCounter")))
+                .toString();
     }
 }

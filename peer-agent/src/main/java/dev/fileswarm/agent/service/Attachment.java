@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Printable;
-import dev.fileswarm.agent.tracker.Attachments;
+import dev.fileswarm.protocol.rollout.Attachments;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.List;
 
 /**

@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -18,13 +19,13 @@ import org.jspecify.annotations.NullMarked;
 public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
     private static final int MAX_NAMED = 10;
 
-    private static final Comparator<Subscriber> BY_URGENCY = Comparator.comparing(State::of)
+    private static final Comparator<Subscriber> BY_URGENCY = Comparator.comparing(Standing::of)
             .thenComparing(subscriber -> !subscriber.switching())
             .thenComparing(subscriber -> !subscriber.canary())
             .thenComparing(Subscriber::peer);
 
-    /** A subscriber's state, in the order in which a table shows them: what needs attention comes first. */
-    public enum State {
+    /** A subscriber's state and health in one word, in the order in which a table shows them: what needs attention comes first. */
+    public enum Standing {
         FAILED,
         UNHEALTHY,
         DOWNLOADING,
@@ -34,20 +35,22 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
         LIVE;
 
         /** A subscriber is live only while its server answers. */
-        public static State of(Subscriber subscriber) {
-            State reported = reportedBy(subscriber);
-            Health health = subscriber.health();
-            if (reported != LIVE || health == null || health.is(Health.Status.HEALTHY)) return reported;
-            if (!subscriber.online()) return OFFLINE;
-            return health.is(Health.Status.STARTING) ? STAGED : UNHEALTHY;
+        public static Standing of(Subscriber subscriber) {
+            return switch (subscriber.state()) {
+                case FAILED -> FAILED;
+                case DOWNLOADING -> DOWNLOADING;
+                case WAITING, ARCHIVED -> WAITING;
+                case OFFLINE -> OFFLINE;
+                case STAGED -> STAGED;
+                case LIVE -> afterSwitch(subscriber);
+            };
         }
 
-        /** A state of a later release counts as waiting. */
-        private static State reportedBy(Subscriber subscriber) {
-            return Stream.of(values())
-                    .filter(state -> state.name().equalsIgnoreCase(subscriber.state()))
-                    .findFirst()
-                    .orElse(WAITING);
+        private static Standing afterSwitch(Subscriber subscriber) {
+            Health health = subscriber.health();
+            if (health == null || health.is(Health.Status.HEALTHY)) return LIVE;
+            if (!subscriber.online()) return OFFLINE;
+            return health.is(Health.Status.STARTING) ? STAGED : UNHEALTHY;
         }
 
         @Override
@@ -56,16 +59,16 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
         }
     }
 
-    public List<Subscriber> in(State state) {
+    public List<Subscriber> in(Standing state) {
         return subscribers.stream()
-                .filter(subscriber -> State.of(subscriber) == state)
+                .filter(subscriber -> Standing.of(subscriber) == state)
                 .toList();
     }
 
     /** The subscribers that have failed, or are unhealthy on this version. Trouble on another version is not its fault. */
     public List<Subscriber> failures() {
         return subscribers.stream()
-                .filter(one -> State.of(one) == State.FAILED || isUnhealthyOnThisVersion(one))
+                .filter(one -> Standing.of(one) == Standing.FAILED || isUnhealthyOnThisVersion(one))
                 .toList();
     }
 
@@ -73,7 +76,7 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
     private boolean isUnhealthyOnThisVersion(Subscriber subscriber) {
         Health health = subscriber.health();
         return subscriber.online()
-                && State.of(subscriber) != State.WAITING
+                && Standing.of(subscriber) != Standing.WAITING
                 && health != null
                 && health.is(Health.Status.UNHEALTHY)
                 && health.version() == rollout.version();
@@ -94,7 +97,7 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
     /** Whether it was live at its last report. The tracker does not call an offline subscriber live if it has a check or a server. */
     public boolean hasSwitched(Subscriber one) {
         Health health = one.health();
-        return State.reportedBy(one) == State.LIVE
+        return one.state() == State.LIVE
                 || (health != null && health.is(Health.Status.HEALTHY) && health.version() == rollout.version());
     }
 
@@ -125,14 +128,14 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
 
     /** The subscribers that are not live, such as {@code 1 failed, 6 staged}; empty if there are none. */
     public String totals() {
-        return Stream.of(State.values())
-                .filter(state -> state != State.LIVE && !in(state).isEmpty())
+        return Stream.of(Standing.values())
+                .filter(state -> state != Standing.LIVE && !in(state).isEmpty())
                 .map(state -> in(state).size() + " " + state)
                 .collect(Collectors.joining(", "));
     }
 
     public String liveSentence() {
-        int live = in(State.LIVE).size();
+        int live = in(Standing.LIVE).size();
         return subject() + " is live on " + (live == subscribers.size() ? "" : live + " of ")
                 + Count.of(subscribers.size(), "subscriber");
     }

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.StepProgress;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;

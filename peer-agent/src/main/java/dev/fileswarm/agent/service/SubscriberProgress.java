@@ -1,11 +1,10 @@
 package dev.fileswarm.agent.service;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.EarlierWording;
+import dev.fileswarm.protocol.rollout.State;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,26 +42,6 @@ public record SubscriberProgress(
             long bytesReceived,
             @Nullable String reason) {
         this(state, bytesDone, bytesTotal, bytesPerSecond, bytesReceived, reason, List.of(), null);
-    }
-
-    /** The states that a subscriber reports. */
-    public enum State {
-        /** For the tracker, a version, a source, or a halted rollout. */
-        WAITING,
-        DOWNLOADING,
-        /** Has the version, and has not switched to it yet. */
-        STAGED,
-        LIVE,
-        FAILED,
-        /** An archive has all tagged versions. */
-        ARCHIVED;
-
-        /** The spelling in JSON and in tables. */
-        @JsonValue
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
     }
 
     public static SubscriberProgress waiting(@Nullable String reason) {

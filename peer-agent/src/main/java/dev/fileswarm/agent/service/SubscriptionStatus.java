@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.base.model.Health;
+import dev.fileswarm.protocol.rollout.Health;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -26,15 +27,11 @@ public record Archive(
     /**
      * One version that the archive has or wants.
      *
-     * @param state {@code waiting}, {@code downloading}, {@code archived} or {@code failed}
      * @param attempt that of the version's rollout, which a failure refers to
      * @param reason untrusted text
      */
     public record Version(
-            long number,
-            String state,
-            int attempt,
-            @Nullable String reason) {
+            long number, State state, int attempt, @Nullable String reason) {
         public Version {
             Required.field("state", state);
         }
@@ -54,16 +51,14 @@ public record Archive(
     }
 
     public boolean has(long number) {
-        return find(number)
-                .filter(version -> version.state().equals("archived"))
-                .isPresent();
+        return find(number).filter(version -> version.state() == State.ARCHIVED).isPresent();
     }
 
     /** Such as {@code archive vault: downloading}. */
     public String describe(long number) {
         Optional<Version> version = find(number);
         return "archive " + peer + (online ? "" : " (offline)") + ": "
-                + version.map(Version::state).orElse("waiting")
+                + version.map(Version::state).orElse(State.WAITING)
                 + version.map(Version::reason)
                         .map(reason -> ": " + reason.replace('\n', ' '))
                         .orElse("");

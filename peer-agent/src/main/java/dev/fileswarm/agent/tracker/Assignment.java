@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Phase;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -11,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param maySwitch whether it is this subscriber's turn
  */
 @NullMarked
-public record Assignment(SignedTag move, String phase, int attempt, boolean maySwitch) {
+public record Assignment(SignedTag move, Phase phase, int attempt, boolean maySwitch) {
     public Assignment {
         Required.field("move", move);
         Required.field("phase", phase);

@@ -1,7 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.base.model.Health;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.State;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -45,7 +46,7 @@ public record Machine(
     /** A member's last report about a tag. */
     public record Report(
             String tag,
-            String state,
+            State state,
             @Nullable Long liveVersion,
             @Nullable String reason,
             Instant updatedAt,

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.tracker;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.RolloutStatus;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -15,14 +17,12 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  *
  * @param counter the move's counter, which identifies the rollout
  * @param previous the last good version, as the move signs it; null for none
- * @param phase one of staging, canary, paused, rolling, released and halted
  * @param noEligibleCanary whether it waits because no hook would judge the version on any possible canary
  * @param attempt the number of retries
  * @param completeCopies online peers that hold the whole version
  * @param recovering whether holders of the version may still be reconnecting after the tracker's start or outage
  * @param lost subscribers that left the rollout while they were switching, or after switching as a canary
  * @param pending subscribers that were online at the start and are not live
- * @param status {@code running}, {@code complete} or {@code failed}
  * @param soakRemainingSeconds null outside the canary phase of a soak
  * @param soaking whether that time is running
  * @param soakUnchecked whether the canaries are live, and none of them reports health
@@ -42,7 +42,7 @@ public record Rollout(
         boolean pause,
         @Nullable String batch,
         boolean together,
-        String phase,
+        Phase phase,
         boolean noEligibleCanary,
         int attempt,
         Instant startedAt,
@@ -54,7 +54,7 @@ public record Rollout(
         int lost,
         List<String> lostPeers,
         int pending,
-        String status,
+        RolloutStatus status,
         @Nullable Long soakSeconds,
         @Nullable Long soakRemainingSeconds,
         boolean soaking,
@@ -74,15 +74,15 @@ public record Rollout(
     }
 
     public boolean halted() {
-        return phase.equals("halted");
+        return phase == Phase.HALTED;
     }
 
     public boolean paused() {
-        return phase.equals("paused");
+        return phase == Phase.PAUSED;
     }
 
     public boolean rolling() {
-        return phase.equals("rolling");
+        return phase == Phase.ROLLING;
     }
 
     /** The canaries as {@code --canary} names them; null for none. */
@@ -92,19 +92,19 @@ public record Rollout(
 
     /** One word for people: the phase until the release, and then the status. */
     public String state() {
-        return released() ? status : phase;
+        return (released() ? status : phase).toString();
     }
 
     public boolean released() {
-        return phase.equals("released");
+        return phase == Phase.RELEASED;
     }
 
     public boolean complete() {
-        return status.equals("complete");
+        return status == RolloutStatus.COMPLETE;
     }
 
     public boolean failed() {
-        return status.equals("failed");
+        return status == RolloutStatus.FAILED;
     }
 
     /** Whether the move is good so far, as {@link TagHistory} defines that. */

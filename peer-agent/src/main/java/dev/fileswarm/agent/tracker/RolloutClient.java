@@ -4,6 +4,7 @@ import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Outcome;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ public final class RolloutClient {
         }
         SignedTag move = tracker.artifacts().tag(owner, name, tag);
         Rollout rollout = rollout(owner, name, tag);
-        String outcome = rollout.counter() == move.counter() && rollout.good() ? TagHistory.Move.GOOD : "unfinished";
+        Outcome outcome = rollout.counter() == move.counter() && rollout.good() ? Outcome.GOOD : Outcome.UNFINISHED;
         return new TagHistory(List.of(new TagHistory.Move(
                 move.counter(),
                 move.version().number(),

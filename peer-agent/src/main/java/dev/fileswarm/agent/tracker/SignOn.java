@@ -96,7 +96,8 @@ public final class SignOn {
     }
 
     private String signature(Purpose purpose, PeerName name, Challenge challenge, ListenPorts ports) {
-        Proof proof = new Proof(purpose, challenge.trackerId(), name, challenge.nonce(), ports.tcpPort(), ports.udpPort());
+        Proof proof =
+                new Proof(purpose, challenge.trackerId(), name, challenge.nonce(), ports.tcpPort(), ports.udpPort());
         byte[] signature = signer.sign(proof.payload());
         return Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
     }

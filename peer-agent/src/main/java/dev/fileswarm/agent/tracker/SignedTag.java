@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -14,12 +15,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record SignedTag(
         String name, long counter, Map<String, String> attributes, String signature, SignedVersion version) {
-    /** The attribute with the tag's last good version before this move. */
-    public static final String PREVIOUS = "previous";
-
-    /** The attribute that marks a rollback. Publishers before 0.5.0 set it only with a strategy. */
-    public static final String ROLLBACK = "rollback";
-
     /** The attribute of a move that only repeats the one before it, with the owner's new key. */
     public static final String RENEWAL = "renewal";
 
@@ -38,8 +33,8 @@ public record SignedTag(
 
     public static Optional<Reference.Version> previousIn(Map<String, String> attributes) {
         // In a rollback, publishers before 0.5.0 sign the version that it leaves.
-        if (attributes.containsKey(ROLLBACK)) return Optional.empty();
-        return Optional.ofNullable(attributes.get(PREVIOUS))
+        if (attributes.containsKey(MoveAttributes.ROLLBACK)) return Optional.empty();
+        return Optional.ofNullable(attributes.get(MoveAttributes.PREVIOUS))
                 .filter(number -> number.matches("[1-9][0-9]{0,14}"))
                 .map(number -> new Reference.Version(Long.parseLong(number)));
     }

@@ -1,8 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.base.model.Health;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.State;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,7 +16,6 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 /**
  * One subscriber's state in a rollout, as the subscriber reported it.
  *
- * @param state {@code offline}, {@code waiting}, {@code downloading}, {@code staged}, {@code live} or {@code failed}
  * @param required whether the subscriber was online when the rollout started
  * @param switching whether its turn has come, and it is neither live nor failed yet
  * @param liveVersion the version that the subscriber runs; null for none
@@ -28,7 +29,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 @NullMarked
 public record Subscriber(
         @JsonSerialize(using = ToStringSerializer.class) PeerName peer,
-        String state,
+        State state,
         boolean online,
         boolean required,
         boolean canary,
@@ -55,17 +56,17 @@ public record Subscriber(
         if (health == null || health.is(Health.Status.HEALTHY)) return reason;
         if (health.is(Health.Status.STARTING))
             return Objects.requireNonNullElse(reason, "starting v" + health.version());
-        if (state.equals("failed") && reason != null) return reason;
+        if (state == State.FAILED && reason != null) return reason;
         String trouble = Objects.requireNonNullElse(health.reason(), "no reason given");
-        if (online && state.equals("live") && Objects.equals(liveVersion, health.version())) return trouble;
+        if (online && state == State.LIVE && Objects.equals(liveVersion, health.version())) return trouble;
         return (reason == null ? "" : reason + "; ") + "unhealthy on v" + health.version() + ": " + trouble;
     }
 
     /** The local step, or else the download; empty if neither is under way. */
     public Optional<StepProgress> activity() {
-        if (step != null || !state.equals("downloading")) return Optional.ofNullable(step);
+        if (step != null || state != State.DOWNLOADING) return Optional.ofNullable(step);
         if (bytesDone == null || bytesTotal == null) return Optional.empty();
-        return Optional.of(
-                new StepProgress(state, bytesDone, bytesTotal, Objects.requireNonNullElse(bytesPerSecond, 0L)));
+        return Optional.of(new StepProgress(
+                state.toString(), bytesDone, bytesTotal, Objects.requireNonNullElse(bytesPerSecond, 0L)));
     }
 }

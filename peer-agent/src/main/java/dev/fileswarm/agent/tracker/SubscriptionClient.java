@@ -4,25 +4,37 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.Needs;
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A subscriber's calls to the tracker. Thread-safe. Calls block, and are idempotent. */
 @NullMarked
 public final class SubscriptionClient {
-    private static final int MAX_REPORTS = 100;
     private static final JavaType ASSIGNMENTS = Json.type(Page.class, Assignment.class);
+    private static final List<RecordComponent> REPORT_FIELDS = List.of(Report.class.getRecordComponents());
     private static final Duration FEATURE_LIFETIME = Duration.ofMinutes(1);
 
     private final TrackerClient tracker;
     private final Map<TrackerFeature, Support> support = new ConcurrentHashMap<>();
 
     private record Support(boolean isListed, long askedAtNanos) {}
+
+    private interface Features {
+        boolean include(TrackerFeature feature) throws TrackerException;
+    }
 
     private record Items<T>(List<T> items) {}
 
@@ -64,44 +76,21 @@ public final class SubscriptionClient {
                         new Query("/assignments").with("after", after).with("limit", Page.MAX_LIMIT), ASSIGNMENTS));
     }
 
-    /** Leaves out what the tracker's release does not know. Attachments stay, or an unjudged switch would pass for a proof. */
-    public void report(List<SubscriberReport> reports) throws TrackerException {
-        boolean takesHighest = reports.stream().anyMatch(report -> report.highestVersion() != null)
-                && tracker.supports(TrackerFeature.HIGHEST_VERSION);
-        boolean takesCounter = reports.stream().anyMatch(report -> report.highestCounter() != null)
-                && tracker.supports(TrackerFeature.HIGHEST_COUNTER);
-        boolean takesSteps =
-                reports.stream().anyMatch(report -> report.step() != null) && tracker.supports(TrackerFeature.STEPS);
-        boolean takesFlags = reports.stream().anyMatch(report -> report.blocked() != null || report.confirmed() != null)
-                && takes(TrackerFeature.REPORT_FLAGS);
-        boolean takesHealth =
-                reports.stream().anyMatch(report -> report.health() != null) && takes(TrackerFeature.HEALTH);
-        boolean hasSite = tracker.site().isPresent();
+    /** Leaves out what the tracker's release does not know. */
+    public void report(List<Report> reports) throws TrackerException {
         try {
-            send(reports.stream()
-                    .map(report -> report.withOptional(
-                            takesHighest ? report.highestVersion() : null,
-                            takesCounter ? report.highestCounter() : null,
-                            hasSite ? report.bytesImported() : null,
-                            takesSteps ? report.step() : null,
-                            report.attachments()))
-                    .map(report -> takesFlags ? report : report.withFlags(null, null))
-                    .map(report -> takesHealth ? report : report.withHealthAsState())
-                    .toList());
+            send(reports, this::takes);
         } catch (TrackerProblemException e) {
             // During an upgrade, two requests may reach trackers of different releases.
             if (!e.is(ProblemCode.UNKNOWN_FIELD)) throw e;
             support.clear();
-            send(reports.stream()
-                    .map(report -> report.withOptional(null, null, null, null, report.attachments())
-                            .withFlags(null, null)
-                            .withHealthAsState())
-                    .toList());
+            send(reports, _ -> false);
         }
     }
 
-    /** For the fields that every report has. Asking each time would double a fleet's requests. */
+    /** Asking each time would double a fleet's requests. */
     private boolean takes(TrackerFeature feature) throws TrackerException {
+        if (feature == TrackerFeature.SITES) return tracker.site().isPresent();
         Support known = support.get(feature);
         if (known == null || System.nanoTime() - known.askedAtNanos() > FEATURE_LIFETIME.toNanos()) {
             known = new Support(tracker.supports(feature), System.nanoTime());
@@ -110,10 +99,30 @@ public final class SubscriptionClient {
         return known.isListed();
     }
 
-    private void send(List<SubscriberReport> reports) throws TrackerException {
-        for (int first = 0; first < reports.size(); first += MAX_REPORTS) {
-            List<SubscriberReport> batch = reports.subList(first, Math.min(reports.size(), first + MAX_REPORTS));
+    private void send(List<Report> reports, Features features) throws TrackerException {
+        for (int first = 0; first < reports.size(); first += Report.MAX_PER_REQUEST) {
+            List<ObjectNode> batch = new ArrayList<>();
+            for (Report report : reports.subList(first, Math.min(reports.size(), first + Report.MAX_PER_REQUEST)))
+                batch.add(fieldsFor(features, report));
             tracker.send("POST", new Query("/subscriber-reports"), new Items<>(batch));
         }
+    }
+
+    private static ObjectNode fieldsFor(Features features, Report report) throws TrackerException {
+        ObjectNode fields = Json.fields(report);
+        for (RecordComponent field : REPORT_FIELDS) {
+            Needs needs = field.getAnnotation(Needs.class);
+            if (needs != null && fields.has(field.getName()) && !features.include(needs.value()))
+                fields.remove(field.getName());
+        }
+        // A tracker that is not told the health must still not count the machine as live unless its server answers.
+        Health health = report.health();
+        if (health != null && !fields.has("health") && !report.isWell() && report.state() == State.LIVE) {
+            boolean hasFailed = report.isUnhealthy() && Objects.equals(report.liveVersion(), health.version());
+            fields.put("state", (hasFailed ? State.FAILED : State.STAGED).toString());
+            if (health.reason() == null) fields.remove("reason");
+            else fields.put("reason", health.reason());
+        }
+        return fields;
     }
 }

@@ -2,6 +2,9 @@ package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
+import dev.fileswarm.protocol.rollout.Outcome;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +31,7 @@ public record TagHistory(List<Move> moves) {
     /**
      * One signed move.
      *
-     * @param outcome {@code good}, {@code failed} or {@code unfinished}; not signed
+     * @param outcome not signed
      * @param removed whether the version has been removed since
      * @param phase the last phase of its rollout
      */
@@ -37,18 +40,16 @@ public record TagHistory(List<Move> moves) {
             long version,
             Map<String, String> attributes,
             String signature,
-            String outcome,
+            Outcome outcome,
             boolean removed,
             @Nullable Instant startedAt,
-            @Nullable String phase,
+            @Nullable Phase phase,
             int subscribers,
             int live,
             int failed,
             int unhealthy,
             @Nullable Long soakSeconds,
             @Nullable Long soakRemainingSeconds) {
-        static final String GOOD = "good";
-
         public Move {
             Required.field("attributes", attributes);
             Required.field("signature", signature);
@@ -61,10 +62,10 @@ public record TagHistory(List<Move> moves) {
                 long version,
                 Map<String, String> attributes,
                 String signature,
-                String outcome,
+                Outcome outcome,
                 boolean removed,
                 @Nullable Instant startedAt,
-                @Nullable String phase,
+                @Nullable Phase phase,
                 int subscribers,
                 int live,
                 int failed) {
@@ -129,14 +130,14 @@ public record TagHistory(List<Move> moves) {
     public static Map<String, String> attributesOfMove(long version, Strategy strategy, Optional<Long> lastGood) {
         Map<String, String> attributes = new HashMap<>(strategy.attributes());
         lastGood.filter(number -> number != version)
-                .ifPresent(number -> attributes.put(SignedTag.PREVIOUS, number.toString()));
+                .ifPresent(number -> attributes.put(MoveAttributes.PREVIOUS, number.toString()));
         return attributes;
     }
 
     /** A rollback signs no {@code previous}, because subscribers would switch to that version at a halt. */
     public static Map<String, String> attributesOfRollback(Strategy strategy) {
         Map<String, String> attributes = new HashMap<>(strategy.attributesOfRollback());
-        attributes.put(SignedTag.ROLLBACK, "true");
+        attributes.put(MoveAttributes.ROLLBACK, "true");
         return attributes;
     }
 
@@ -145,7 +146,8 @@ public record TagHistory(List<Move> moves) {
         Map<String, String> attributes =
                 new HashMap<>(Strategy.NONE.keepingBatchOf(move.attributes()).attributesOfRenewal());
         attributes.put(SignedTag.RENEWAL, "true");
-        move.previous().ifPresent(previous -> attributes.put(SignedTag.PREVIOUS, Long.toString(previous.number())));
+        move.previous()
+                .ifPresent(previous -> attributes.put(MoveAttributes.PREVIOUS, Long.toString(previous.number())));
         return attributes;
     }
 
@@ -162,7 +164,7 @@ public record TagHistory(List<Move> moves) {
 
     /** Publishers before 0.5.0 mark only a rollback with a strategy. Any other returns to an earlier version and signs no {@code previous}. */
     public boolean isRollback(Move move) {
-        if (move.attributes().containsKey(SignedTag.ROLLBACK)) return true;
+        if (move.attributes().containsKey(MoveAttributes.ROLLBACK)) return true;
         if (move.attributes().containsKey(SignedTag.RENEWAL)) return false;
         return move.previous().isEmpty()
                 && moves.stream()
@@ -195,8 +197,7 @@ public record TagHistory(List<Move> moves) {
             if (i > 0 && isLeftByRollback(i)) rolledBack.add(move.version());
             if (returnedTo != null && returnedTo != move.version()) continue;
             returnedTo = isRollback(move) ? Long.valueOf(move.version()) : null;
-            boolean isGood =
-                    move.outcome().equals(Move.GOOD) || move.attributes().containsKey(SignedTag.ROLLBACK);
+            boolean isGood = move.outcome() == Outcome.GOOD || move.attributes().containsKey(MoveAttributes.ROLLBACK);
             if (i >= first && isGood && !move.removed() && !rolledBack.contains(move.version()))
                 good.add(new GoodVersion(move.version(), move));
         }

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.StepProgress;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

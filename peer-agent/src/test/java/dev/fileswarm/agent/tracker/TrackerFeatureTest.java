@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.base.model.AgentVersion;
-import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -16,9 +17,27 @@ import org.junit.jupiter.api.Test;
 
 class TrackerFeatureTest {
     private static final PeerName ANNA = new PeerName("anna");
-    private static final List<SubscriberReport> FLAGGED = List.of(
-            new SubscriberReport(ANNA, new ArtifactName("model"), "latest", 1, 0, "waiting", 1L, 0, 0, 0, 0, null)
-                    .withFlags(true, false));
+    private static final List<Report> FLAGGED = List.of(new Report(
+            "anna",
+            "model",
+            "latest",
+            1,
+            0,
+            State.WAITING,
+            1L,
+            0L,
+            0L,
+            0L,
+            0L,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            true,
+            false,
+            null));
     private static final CallPolicy ONE_TRY =
             new CallPolicy(1, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(30), Duration.ofSeconds(30));
 

@@ -226,9 +226,8 @@ public record ChunkLayout(long sizeBytes, Kind kind, long parameter) {
             throw new IllegalArgumentException("chunk count " + count + " is outside 1 to " + MAX_CHUNKS);
         }
         if (count > sizeBytes) {
-            throw new IllegalArgumentException(
-                    "cannot split " + sizeBytes + (sizeBytes == 1 ? " byte" : " bytes") + " into " + count
-                            + (count == 1 ? " chunk" : " chunks"));
+            throw new IllegalArgumentException("cannot split " + sizeBytes + (sizeBytes == 1 ? " byte" : " bytes")
+                    + " into " + count + (count == 1 ? " chunk" : " chunks"));
         }
         requireCountableBlocks(ceilDiv(sizeBytes, count));
         if (countsLikeStandard(sizeBytes, count)) {

@@ -27,8 +27,8 @@ public record TagPattern(PeerName owner, @Nullable ArtifactName name, Reference.
         PeerName owner = reference.owner();
         if (owner == null) throw new IllegalArgumentException(quote(text) + " does not name an owner");
         if (isWildcard && reference.selector() instanceof Reference.Version) {
-            throw new IllegalArgumentException(quote(text)
-                    + " is a fixed version, and a wildcard follows a tag; name one artifact to pin it");
+            throw new IllegalArgumentException(
+                    quote(text) + " is a fixed version, and a wildcard follows a tag; name one artifact to pin it");
         }
         return new TagPattern(owner, isWildcard ? null : reference.name(), reference.selector());
     }

@@ -38,7 +38,10 @@ public record Credential(String text, String trackerId, PeerName name, PeerKey k
 
     /** Signs lines into the envelope that credentials and grants share. */
     static String signed(UnaryOperator<byte[]> clusterSigner, Object... lines) {
-        byte[] payload = Stream.of(lines).map(Object::toString).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8);
+        byte[] payload = Stream.of(lines)
+                .map(Object::toString)
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8);
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
         return base64.encodeToString(payload) + "." + base64.encodeToString(clusterSigner.apply(payload));
     }

@@ -58,6 +58,7 @@ public final class JoinSecret {
     }
 
     private static String hashOf(String text, int bytes) {
-        return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(Digest.sha256(text).toBytes(), bytes));
+        return Base64.getUrlEncoder()
+                .encodeToString(Arrays.copyOf(Digest.sha256(text).toBytes(), bytes));
     }
 }

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Payloads(String cluster) {
     /** An entry of a list of writers. A removed writer has the last version number and tag counter that it may have signed. */
-    public record Writer(String name, String key, @Nullable Long lastNumber, @Nullable Long lastCounter) {}
+    public record Writer(
+            String name,
+            String key,
+            @Nullable Long lastNumber,
+            @Nullable Long lastCounter) {}
 
     public byte[] ofVersion(
             PeerName owner,
@@ -44,7 +48,13 @@ public record Payloads(String cluster) {
     }
 
     public byte[] ofTagMove(
-            PeerName owner, String name, String tag, long number, String tree, long counter, Map<String, String> attributes) {
+            PeerName owner,
+            String name,
+            String tag,
+            long number,
+            String tree,
+            long counter,
+            Map<String, String> attributes) {
         return start("fileswarm-tag/1", owner, name)
                 .field("tag", tag)
                 .field("number", number)
@@ -90,7 +100,14 @@ public record Payloads(String cluster) {
     }
 
     public byte[] ofMirrorRecord(
-            PeerName mirror, String kind, String repository, String name, String value, String path, long discardedAt, long time) {
+            PeerName mirror,
+            String kind,
+            String repository,
+            String name,
+            String value,
+            String path,
+            long discardedAt,
+            long time) {
         return start("fileswarm-mirror/1")
                 .field("mirror", mirror.lowerCase())
                 .field("kind", kind)
@@ -126,7 +143,8 @@ public record Payloads(String cluster) {
         }
 
         Fields attributes(Map<String, String> attributes) {
-            new TreeMap<>(attributes).forEach((key, value) -> field("attribute", key).field("value", value));
+            new TreeMap<>(attributes)
+                    .forEach((key, value) -> field("attribute", key).field("value", value));
             return this;
         }
 

@@ -10,12 +10,13 @@ import java.nio.charset.StandardCharsets;
 public record Proof(Purpose purpose, String trackerId, PeerName name, String nonce, int tcpPort, int udpPort) {
     public byte[] payload() {
         return String.join(
-                "\n",
-                "fileswarm/1 " + purpose,
-                trackerId,
-                name.lowerCase(),
-                nonce,
-                Integer.toString(tcpPort),
-                Integer.toString(udpPort)).getBytes(StandardCharsets.UTF_8);
+                        "\n",
+                        "fileswarm/1 " + purpose,
+                        trackerId,
+                        name.lowerCase(),
+                        nonce,
+                        Integer.toString(tcpPort),
+                        Integer.toString(udpPort))
+                .getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -13,6 +13,8 @@ class JoinSecretTest {
 
     @Test
     void it_is_another_one_each_time() {
-        assertThat(JoinSecret.random(new SecureRandom())).hasSize(24).isNotEqualTo(JoinSecret.random(new SecureRandom()));
+        assertThat(JoinSecret.random(new SecureRandom()))
+                .hasSize(24)
+                .isNotEqualTo(JoinSecret.random(new SecureRandom()));
     }
 }

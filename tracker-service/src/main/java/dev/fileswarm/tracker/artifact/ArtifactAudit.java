@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
 import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import java.util.List;
@@ -67,8 +68,8 @@ class ArtifactAudit {
 
     /** Before 0.5.0, a rollback without a strategy is not marked. It goes to an older version and names no previous one. */
     private static boolean isRollback(TagMove former, TagMove move) {
-        return move.attributes().containsKey("rollback")
-                || (move.number() < former.number() && !move.attributes().containsKey("previous"));
+        return move.attributes().containsKey(MoveAttributes.ROLLBACK)
+                || (move.number() < former.number() && !move.attributes().containsKey(MoveAttributes.PREVIOUS));
     }
 
     private static String writerKey(Author author) {

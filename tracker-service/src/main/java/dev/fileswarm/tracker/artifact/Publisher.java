@@ -59,7 +59,8 @@ class Publisher implements QuotaUsage {
                     id.owner().lowerCase(),
                     artifact.isTombstone() ? 1 : 0,
                     () -> artifacts.countOf(version.member()));
-            limits.require(Quota.VERSIONS_PER_PEER, id.owner().lowerCase(), 1, () -> versions.countOf(version.member()));
+            limits.require(
+                    Quota.VERSIONS_PER_PEER, id.owner().lowerCase(), 1, () -> versions.countOf(version.member()));
             created = versions.insert(version);
         }
         VersionDocument stored = versions.find(id, version.number()).orElseThrow(() -> WriteRules.conflict(id));

@@ -157,7 +157,10 @@ class Readers {
                 return current;
             }
             limits.require(
-                    Quota.ARTIFACTS_PER_PEER, id.owner().lowerCase(), isNew ? 1 : 0, () -> store.countOf(current.member()));
+                    Quota.ARTIFACTS_PER_PEER,
+                    id.owner().lowerCase(),
+                    isNew ? 1 : 0,
+                    () -> store.countOf(current.member()));
             ReadersDocument changed = current.withReaders(next, clock.instant());
             if (!store.replace(stored, changed)) continue;
             audit.record(

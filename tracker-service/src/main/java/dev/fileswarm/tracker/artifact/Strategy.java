@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.Label;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
 import dev.fileswarm.tracker.problem.ProblemException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,18 +27,19 @@ public record Strategy(
         boolean together,
         @Nullable Long previous,
         boolean rollback) {
-    private static final long MAX_SOAK_SECONDS = Duration.ofDays(30).toSeconds();
+    private static final long MAX_SOAK_SECONDS = MoveAttributes.MAX_SOAK.toSeconds();
 
-    private static final Rule CANARY =
-            new Rule("canary", "[1-9][0-9]{0,8}|([1-9][0-9]?|100)%", "a number from 1, or a share from 1% to 100%");
+    private static final Rule CANARY = new Rule(
+            MoveAttributes.CANARY, "[1-9][0-9]{0,8}|([1-9][0-9]?|100)%", "a number from 1, or a share from 1% to 100%");
     private static final Rule CANARY_GROUP =
-            new Rule("canary-group", Label.FORM, "a group's name in lower case, without '@'");
-    private static final Rule SOAK =
-            new Rule("soak", "[1-9][0-9]{0,6}", "a number of seconds from 1 to " + MAX_SOAK_SECONDS + " (30 days)");
-    private static final Rule PAUSE = new Rule("pause", "true", "'true', or be left out");
-    private static final Rule BATCH = new Rule("batch", CANARY.pattern(), CANARY.expected());
-    private static final Rule TOGETHER = new Rule("together", "true", "'true', or be left out");
-    private static final Rule PREVIOUS = new Rule("previous", "[1-9][0-9]{0,15}", "a version number, such as 7");
+            new Rule(MoveAttributes.CANARY_GROUP, Label.FORM, "a group's name in lower case, without '@'");
+    private static final Rule SOAK = new Rule(
+            MoveAttributes.SOAK, "[1-9][0-9]{0,6}", "a number of seconds from 1 to " + MAX_SOAK_SECONDS + " (30 days)");
+    private static final Rule PAUSE = new Rule(MoveAttributes.PAUSE, "true", "'true', or be left out");
+    private static final Rule BATCH = new Rule(MoveAttributes.BATCH, CANARY.pattern(), CANARY.expected());
+    private static final Rule TOGETHER = new Rule(MoveAttributes.TOGETHER, "true", "'true', or be left out");
+    private static final Rule PREVIOUS =
+            new Rule(MoveAttributes.PREVIOUS, "[1-9][0-9]{0,15}", "a version number, such as 7");
 
     private record Rule(String key, String pattern, String expected) {
         @Nullable
@@ -52,7 +53,7 @@ public record Strategy(
     public static Strategy of(Map<String, String> attributes) {
         String previous = PREVIOUS.validValue(attributes);
         String soak = SOAK.validValue(attributes);
-        boolean rollback = "true".equals(attributes.get("rollback"));
+        boolean rollback = "true".equals(attributes.get(MoveAttributes.ROLLBACK));
         return new Strategy(
                 CANARY.validValue(attributes),
                 CANARY_GROUP.validValue(attributes),

@@ -24,6 +24,9 @@ record SuccessionDocument(
 
     /** The signatures cover these, so that a member can verify them without seeing the private entries. */
     List<String> digests() {
-        return artifacts.stream().map(one -> Payloads.digestOfLimit(one.salt(), one.name(), one.lastNumber(), one.lastCounter())).sorted().toList();
+        return artifacts.stream()
+                .map(one -> Payloads.digestOfLimit(one.salt(), one.name(), one.lastNumber(), one.lastCounter()))
+                .sorted()
+                .toList();
     }
 }

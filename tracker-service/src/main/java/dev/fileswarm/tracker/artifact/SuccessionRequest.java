@@ -41,7 +41,8 @@ record SuccessionRequest(
         artifacts.forEach(limit -> ArtifactId.requireValidName(limit.name()));
         if (artifacts.stream().map(SuccessionLimit::name).distinct().count() < artifacts.size())
             throw ProblemException.invalid("artifacts", "must name each artifact only once");
-        String id = Digest.sha256(member + " " + signature + " " + formerSignature).toString();
+        String id =
+                Digest.sha256(member + " " + signature + " " + formerSignature).toString();
         return new SuccessionDocument(id, member, formerKey, newKey, artifacts, signature, formerSignature);
     }
 }

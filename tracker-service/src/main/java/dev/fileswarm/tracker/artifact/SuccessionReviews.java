@@ -59,6 +59,9 @@ class SuccessionReviews {
                 .map(artifact -> new Item(artifact.name(), artifact.lastNumber(), artifact.lastCounter()))
                 .toList();
         return new Review(
-                owner.name().value(), owner.key(), Digest.sha256(states.toString()).toString(), items);
+                owner.name().value(),
+                owner.key(),
+                Digest.sha256(states.toString()).toString(),
+                items);
     }
 }

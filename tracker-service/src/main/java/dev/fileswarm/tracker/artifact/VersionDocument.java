@@ -48,6 +48,7 @@ record VersionDocument(
     }
 
     byte[] payload(Payloads payloads, ArtifactId artifact) {
-        return payloads.ofVersion(artifact.owner(), artifact.name(), number, tree, body, size, files, time, message, attributes);
+        return payloads.ofVersion(
+                artifact.owner(), artifact.name(), number, tree, body, size, files, time, message, attributes);
     }
 }

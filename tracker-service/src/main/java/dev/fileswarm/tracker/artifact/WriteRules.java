@@ -58,7 +58,8 @@ class WriteRules {
     }
 
     void requireSigned(PeerName owner, SuccessionDocument succession) {
-        byte[] payload = cluster.payloads().ofSuccession(owner, succession.formerKey(), succession.newKey(), succession.digests());
+        byte[] payload = cluster.payloads()
+                .ofSuccession(owner, succession.formerKey(), succession.newKey(), succession.digests());
         if (!Signatures.isValid(succession.newKey(), payload, succession.signature()))
             throw badSignature("succession", "newKey");
         String former = succession.formerSignature();

@@ -50,7 +50,10 @@ class Writers {
             }
             boolean isNew = stored == null || !stored.belongsTo(owner);
             limits.require(
-                    Quota.ARTIFACTS_PER_PEER, id.owner().lowerCase(), isNew ? 1 : 0, () -> store.countOf(list.member()));
+                    Quota.ARTIFACTS_PER_PEER,
+                    id.owner().lowerCase(),
+                    isNew ? 1 : 0,
+                    () -> store.countOf(list.member()));
             if (stored == null ? store.insert(list) : store.replace(stored, list)) {
                 audit.writersChanged(id, stored == null || isNew ? List.of() : stored.writers(), list.writers());
                 return list;

@@ -47,8 +47,8 @@ class OfferStore implements StoreIndexes {
     }
 
     Set<PeerName> ownersAmong(Collection<PeerName> names) {
-        Query query =
-                Query.query(where("owner").in(names.stream().map(PeerName::lowerCase).toList()));
+        Query query = Query.query(
+                where("owner").in(names.stream().map(PeerName::lowerCase).toList()));
         return mongo.findDistinct(query, "owner", OFFERS, String.class).stream()
                 .map(PeerName::new)
                 .collect(Collectors.toSet());

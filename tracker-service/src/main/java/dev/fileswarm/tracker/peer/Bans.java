@@ -65,7 +65,8 @@ class Bans implements StoreIndexes {
      * releases can read it.
      */
     void retire(PeerName name, byte[] key) {
-        String placeholder = RETIRED + "-" + HexFormat.of().formatHex(Digest.sha256(Text.of(key)).toBytes(), 0, PLACEHOLDER_BYTES);
+        String placeholder = RETIRED + "-"
+                + HexFormat.of().formatHex(Digest.sha256(Text.of(key)).toBytes(), 0, PLACEHOLDER_BYTES);
         Upsert.run(() -> mongo.save(new BanDocument(placeholder, key, clock.instant(), true)));
         endSessions(name);
         banOthers(name, key);
@@ -134,7 +135,8 @@ class Bans implements StoreIndexes {
     /** @param key null for a name without one */
     void refuse(PeerName name, byte[] key) {
         // Two questions: FerretDB answers "one or the other" by a look at every ban.
-        if (mongo.exists(Query.query(where("_id").is(name.lowerCase())), BanDocument.class) || key != null && covers(key))
+        if (mongo.exists(Query.query(where("_id").is(name.lowerCase())), BanDocument.class)
+                || key != null && covers(key))
             throw new ProblemException(
                     ErrorCode.BANNED, "The operator of this tracker has banned '" + name + "' or its key.");
     }

@@ -51,7 +51,8 @@ class BlockStore implements StoreIndexes {
     }
 
     Optional<BlockDocument> find(String blocker, PeerName blocked) {
-        return Optional.ofNullable(mongo.findById(BlockDocument.idOf(blocker, blocked.lowerCase()), BlockDocument.class));
+        return Optional.ofNullable(
+                mongo.findById(BlockDocument.idOf(blocker, blocked.lowerCase()), BlockDocument.class));
     }
 
     /** Puts a block in the place of one that covers nobody any more; true for exactly one of several callers. */

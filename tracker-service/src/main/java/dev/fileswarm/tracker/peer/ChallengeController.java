@@ -63,6 +63,7 @@ class ChallengeController {
     @ResponseStatus(HttpStatus.CREATED)
     ChallengeView challenge(@Valid @RequestBody ChallengeRequest request) {
         Challenges.Challenge challenge = challenges.issue(request.purpose(), new PeerName(request.name()));
-        return new ChallengeView(challenge.nonce(), cluster.trackerId(), challenge.expiresAt(), TrackerFeature.LISTED_NAMES);
+        return new ChallengeView(
+                challenge.nonce(), cluster.trackerId(), challenge.expiresAt(), TrackerFeature.LISTED_NAMES);
     }
 }

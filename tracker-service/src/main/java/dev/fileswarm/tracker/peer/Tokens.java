@@ -166,7 +166,8 @@ class Tokens implements StoreIndexes {
 
     /** The ids of all that speak for the name. */
     List<String> idsOf(PeerName name) {
-        Query valid = Query.query(where("peer").is(name.lowerCase()).and("endedAt").exists(false));
+        Query valid =
+                Query.query(where("peer").is(name.lowerCase()).and("endedAt").exists(false));
         return mongo.find(valid, TokenDocument.class).stream()
                 .map(TokenDocument::id)
                 .toList();

@@ -19,8 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/tracker")
 class TrackerController {
-    static final String FEATURES = "The optional parts of the API that this tracker implements. Send a field that belongs to"
-            + " a feature only if the feature is listed. Absent before version 0.3.0.";
+    static final String FEATURES =
+            "The optional parts of the API that this tracker implements. Send a field that belongs to"
+                    + " a feature only if the feature is listed. Absent before version 0.3.0.";
 
     /** The oldest agent that understands this tracker. */
     private static final String MIN_VERSION = "0.1.0";

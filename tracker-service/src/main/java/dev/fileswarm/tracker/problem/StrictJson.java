@@ -9,6 +9,7 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.type.LogicalType;
 
@@ -43,6 +44,11 @@ class StrictJson implements JsonMapperBuilderCustomizer {
     /** The parser has one exception for all that is no JSON. */
     static boolean isDuplicate(StreamReadException failure) {
         return failure.getOriginalMessage().startsWith("Duplicate ");
+    }
+
+    /** Whether a primitive field is absent or null. Other required fields reach bean validation. */
+    static boolean isMissing(MismatchedInputException failure) {
+        return failure.getOriginalMessage().startsWith("Cannot map `null`");
     }
 
     /** The path of the field that came again, such as {@code offers[1].name}. */

@@ -42,6 +42,8 @@ final class UnreadableBody {
                         + broken.getLocation().getColumnNr() + ").");
             case MismatchedInputException mismatch
             when mismatch.getPath().isEmpty() -> malformed("The body must be a JSON object.");
+            case MismatchedInputException mismatch
+            when StrictJson.isMissing(mismatch) -> Classifier.notAllowed(path(mismatch), "must not be null");
             case MismatchedInputException mismatch ->
                 wrong(path(mismatch), "must be " + json(mismatch.getTargetType()));
             default -> malformed("The body is invalid at " + path(failure) + ".");

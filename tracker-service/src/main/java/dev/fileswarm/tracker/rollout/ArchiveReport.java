@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.rollout.Report;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -20,8 +21,7 @@ record ArchiveReport(@NotNull @Size(max = MAX_VERSIONS) List<@NotNull @Valid Ver
     @Schema(name = "ArchivedVersion")
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Version(
-            @NotNull @Min(1) @Max(ReportsRequest.MAX_INTEGER)
-            Long number,
+            @NotNull @Min(1) @Max(Report.MAX_INTEGER) Long number,
 
             @NotNull
             @Pattern(
@@ -42,7 +42,7 @@ record ArchiveReport(@NotNull @Size(max = MAX_VERSIONS) List<@NotNull @Valid Ver
             @Nullable
             String reason) {
         Version {
-            reason = ReportsRequest.printable(reason);
+            reason = Report.printable(reason);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.TagView;
 import io.swagger.v3.oas.annotations.media.Schema;
 

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.rollout;
 import static dev.fileswarm.tracker.rollout.Participant.among;
 import static dev.fileswarm.tracker.rollout.Participant.names;
 
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.Strategy;
 import java.util.List;
 import java.util.Set;
@@ -27,14 +28,12 @@ record Batch(List<String> switching, List<String> finishing, List<String> deferr
 
     /** Frees the places of the subscribers that are done or gone. A failure that stops the rollout is the first to be retried. */
     Batch settle(Strategy strategy, List<Participant> all, Predicate<Participant> hasPassed) {
-        Predicate<Participant> isDone =
-                hasPassed.or(one -> one.is(SubscriberState.FAILED) && !strategy.stopsAtAnyFailure());
-        Predicate<Participant> hasNotBegun =
-                one -> one.isExpected() && one.is(SubscriberState.WAITING) && !one.blocked();
+        Predicate<Participant> isDone = hasPassed.or(one -> one.is(State.FAILED) && !strategy.stopsAtAnyFailure());
+        Predicate<Participant> hasNotBegun = one -> one.isExpected() && one.is(State.WAITING) && !one.blocked();
         return new Batch(
                 names(all, among(switching).and(isDone.negate())),
                 names(all, among(finishing).and(hasNotBegun)),
-                names(all, among(deferred).and(one -> !one.is(SubscriberState.LIVE))),
+                names(all, among(deferred).and(one -> !one.is(State.LIVE))),
                 lost + switching.size() - names(all, among(switching)).size());
     }
 
@@ -51,9 +50,9 @@ record Batch(List<String> switching, List<String> finishing, List<String> deferr
                         .and(Participant::isOnline)
                         .and(among(union(switching, finishing)).negate()))
                 .toList();
-        Predicate<Participant> isStaged = one -> one.is(SubscriberState.STAGED);
-        Predicate<Participant> isStaging = one -> (one.is(SubscriberState.WAITING) && !one.blocked())
-                || (one.is(SubscriberState.DOWNLOADING) && !strategy.rollback());
+        Predicate<Participant> isStaged = one -> one.is(State.STAGED);
+        Predicate<Participant> isStaging =
+                one -> (one.is(State.WAITING) && !one.blocked()) || (one.is(State.DOWNLOADING) && !strategy.rollback());
         Predicate<Participant> goesFirst = one -> one.condition() == Participant.Condition.FORMER_TROUBLE;
         int reserved = names(queue, goesFirst.and(isStaged.or(isStaging))).size();
         List<String> admitted = union(

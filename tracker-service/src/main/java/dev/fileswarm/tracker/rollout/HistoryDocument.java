@@ -1,5 +1,9 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.rollout.MoveAttributes;
+import dev.fileswarm.protocol.rollout.Outcome;
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.TagMove;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -73,7 +77,7 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
                 if (!report.isWell()) continue;
                 if (subscriber.vouches()) vouching++;
                 else unjudged.add(subscriber.key());
-            } else if (report.counter() == counter && report.state() == SubscriberState.FAILED) {
+            } else if (report.counter() == counter && report.state() == State.FAILED) {
                 if (report.isAheadOf(number)) continue;
                 failed++;
                 if (subscriber.isHookless()) hooklessFailures.add(subscriber.key());
@@ -89,8 +93,8 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
     private static boolean runs(Report report, long number, boolean isAboutVersion) {
         if (report.isUnconfirmed()) return false;
         boolean isLinked = Objects.equals(report.liveVersion(), number);
-        if (!isAboutVersion) return isLinked && report.state() != SubscriberState.WAITING;
-        return report.state() == SubscriberState.LIVE || (isLinked && report.state() == SubscriberState.FAILED);
+        if (!isAboutVersion) return isLinked && report.state() != State.WAITING;
+        return report.state() == State.LIVE || (isLinked && report.state() == State.FAILED);
     }
 
     /**
@@ -100,7 +104,7 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
     static List<RecordedMove> trimmed(List<RecordedMove> all) {
         List<RecordedMove> standing = notUndone(all);
         List<RecordedMove> good = standing.stream()
-                .filter(move -> move.outcome() == RecordedMove.Outcome.GOOD)
+                .filter(move -> move.outcome() == Outcome.GOOD)
                 .limit(GOOD_MOVES)
                 .toList();
         List<RecordedMove> waysBack = good.isEmpty()
@@ -136,13 +140,13 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
 
     /** Publishers before 0.5.0 mark only a rollback with a strategy. Any other returns to an earlier version and signs no {@code previous}. */
     private static boolean isRollback(TagMove move, List<RecordedMove> all) {
-        if (move.attributes().containsKey("rollback")) return true;
-        return !move.attributes().containsKey("previous")
+        if (move.attributes().containsKey(MoveAttributes.ROLLBACK)) return true;
+        return !move.attributes().containsKey(MoveAttributes.PREVIOUS)
                 && all.stream()
                         .map(RecordedMove::move)
                         .filter(earlier -> earlier.counter() < move.counter())
                         .anyMatch(earlier -> earlier.number() == move.number()
                                 || Long.toString(move.number())
-                                        .equals(earlier.attributes().get("previous")));
+                                        .equals(earlier.attributes().get(MoveAttributes.PREVIOUS)));
     }
 }

@@ -4,13 +4,13 @@ import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public class MemberRollouts {
         return reports.ofMember(Membership.of(member).text()).stream()
                 .map(stored -> new LastReport(
                         stored.rollout(),
-                        stored.report().state().name().toLowerCase(Locale.ROOT),
+                        stored.report().state().toString(),
                         stored.report().liveVersion(),
                         stored.report().reason(),
                         stored.updatedAt(),

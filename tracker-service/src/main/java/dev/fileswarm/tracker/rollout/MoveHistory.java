@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;

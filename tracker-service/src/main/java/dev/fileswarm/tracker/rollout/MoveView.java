@@ -4,6 +4,8 @@ import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Outcome;
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.artifact.TagMove;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -51,7 +53,7 @@ record MoveView(
                         + " than it failed on; else `failed` if it halted or failed on any."
                         + " An attachable subscriber on which no hook judged the version outvotes no failure."
                         + " A move is also `failed` if most of its machines are `unhealthy`.")
-        RecordedMove.Outcome outcome,
+        Outcome outcome,
 
         @Schema(requiredMode = REQUIRED, description = "Whether the version has been removed since.")
         boolean removed,

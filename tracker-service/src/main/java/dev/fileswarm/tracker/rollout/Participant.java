@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.rollout.State;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
 record Participant(
         String name,
         Presence presence,
-        SubscriberState state,
+        State state,
         boolean blocked,
         boolean inCanaryGroup,
         boolean runsThirdVersion,
@@ -69,13 +70,13 @@ record Participant(
         return presence != Presence.OFFLINE;
     }
 
-    boolean is(SubscriberState other) {
+    boolean is(State other) {
         return state == other;
     }
 
     /** Whether it has switched, and its server answers. */
     boolean isLive() {
-        return is(SubscriberState.LIVE) && condition == Condition.WELL;
+        return is(State.LIVE) && condition == Condition.WELL;
     }
 
     boolean isUnhealthyOnVersion() {
@@ -87,7 +88,7 @@ record Participant(
     }
 
     boolean hasOutcome() {
-        return isLive() || is(SubscriberState.FAILED) || isUnhealthyOnVersion();
+        return isLive() || is(State.FAILED) || isUnhealthyOnVersion();
     }
 
     boolean isJudge() {
@@ -95,7 +96,7 @@ record Participant(
     }
 
     boolean hasVersion() {
-        return is(SubscriberState.STAGED) || is(SubscriberState.LIVE);
+        return is(State.STAGED) || is(State.LIVE);
     }
 
     /** The names of those that meet a condition, sorted. */

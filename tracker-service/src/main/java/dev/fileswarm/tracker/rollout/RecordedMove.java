@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.rollout;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.fileswarm.protocol.rollout.Outcome;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.artifact.TagMove;
 import java.time.Instant;
 import java.util.List;
@@ -59,17 +61,6 @@ record RecordedMove(
                     .count();
             return unhealthy == 0 ? ALL_WELL : new Census(unhealthy + others, unhealthy);
         }
-    }
-
-    enum Outcome {
-        /** Released and, if it had subscribers, live on more of them than it failed on. Against a failure, only those count that vouch for it. */
-        @JsonProperty("good")
-        GOOD,
-        @JsonProperty("failed")
-        FAILED,
-        /** Still running, or superseded before it was good or had failed. */
-        @JsonProperty("unfinished")
-        UNFINISHED
     }
 
     RecordedMove {

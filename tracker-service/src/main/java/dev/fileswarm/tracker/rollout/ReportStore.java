@@ -3,6 +3,9 @@ package dev.fileswarm.tracker.rollout;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.ReplaceOneModel;
 import com.mongodb.client.model.ReplaceOptions;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.ReportedNumbers;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.store.Plain;
@@ -53,7 +56,7 @@ class ReportStore implements StoreIndexes, ReportedNumbers {
     public Claims of(List<TagId> tags) {
         List<Report> failed = find(Filters.and(
                         Filters.in("rollout", tags.stream().map(TagId::key).toList()),
-                        Filters.eq("state", SubscriberState.FAILED.name())))
+                        Filters.eq("state", State.FAILED.name())))
                 .stream()
                 .map(ReportDocument::report)
                 .toList();
@@ -72,12 +75,12 @@ class ReportStore implements StoreIndexes, ReportedNumbers {
         return find(Filters.eq("member", member));
     }
 
-    long countIn(SubscriberState state) {
+    long countIn(State state) {
         return count(Filters.eq("state", state.name()));
     }
 
-    long countWithHealth(String status) {
-        return count(Filters.eq("health", status));
+    long countWithHealth(Health.Status status) {
+        return count(Filters.eq("health", status.toString()));
     }
 
     private long count(Bson filter) {

@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.limit.Limits;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -75,30 +78,42 @@ class Reports {
                 .toList());
         Map<String, ReportDocument> accepted =
                 accepted(requests, existing.stream().collect(Collectors.toMap(CurrentTag::id, tag -> tag)));
-        Map<String, Report> former = store.findAll(accepted.keySet()).stream()
-                .collect(Collectors.toMap(ReportDocument::id, ReportDocument::report));
+        Map<String, ReportDocument> former =
+                store.findAll(accepted.keySet()).stream().collect(Collectors.toMap(ReportDocument::id, one -> one));
 
         List<ReportDocument> changed = accepted.values().stream()
-                .filter(one -> !one.report().equals(former.get(one.id())))
+                .filter(one -> !one.hasSameReportAs(former.get(one.id())))
                 .toList();
         store.saveAll(changed);
 
         Set<TagId> urgent = new HashSet<>();
         for (ReportDocument one : changed) {
-            Report before = former.get(one.id());
-            if (before == null || !before.hasSameState(one.report()))
+            ReportDocument before = former.get(one.id());
+            if (before == null || !hasSameState(before.report(), one.report()))
                 metrics.reported(one.report().state());
-            else if (before.hasSameEffect(one.report())) continue;
+            else if (hasSameEffect(before.report(), one.report())) continue;
             TagId tag = TagId.parse(one.rollout());
             pending.stateChanged(tag);
             if (backlog.isSmall(tag)
-                    || one.report().state() == SubscriberState.FAILED
+                    || one.report().state() == State.FAILED
                     || one.report().isUnhealthy()) urgent.add(tag);
         }
         reconciler.reconcileDue(
                 existing.stream().filter(tag -> urgent.contains(tag.id())).toList());
         urgent.stream().filter(backlog::isSmall).forEach(pending::announce);
         return Collections.nCopies(requests.size(), true);
+    }
+
+    private static boolean hasSameState(Report one, Report other) {
+        return one.counter() == other.counter() && one.attempt() == other.attempt() && one.state() == other.state();
+    }
+
+    /** Whether two reports of one state mean the same for the rollout and for the tag's history. */
+    private static boolean hasSameEffect(Report one, Report other) {
+        return one.isBlocked() == other.isBlocked()
+                && one.isUnconfirmed() == other.isUnconfirmed()
+                && Objects.equals(one.attachments(), other.attachments())
+                && Objects.equals(one.health(), other.health());
     }
 
     /** The reports to keep, by id. Of a subscriber's two reports about one tag, the later wins. */

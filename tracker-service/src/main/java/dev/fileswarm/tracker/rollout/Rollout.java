@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.Sight;

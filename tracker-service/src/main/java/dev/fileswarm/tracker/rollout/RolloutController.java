@@ -1,6 +1,9 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.RolloutStatus;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.ReadAccess;
 import dev.fileswarm.tracker.artifact.TagId;
@@ -22,6 +25,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -92,7 +96,7 @@ class RolloutController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         if (name != null) ArtifactId.requireValidName(name);
-        RolloutView.Status wanted = status == null ? null : RolloutView.Status.parse(status);
+        RolloutStatus wanted = status == null ? null : RolloutStatus.valueOf(status.toUpperCase(Locale.ROOT));
         return queries.list(
                 new RolloutQueries.Filter(owner, name, wanted, readAccess.filterFor(caller)),
                 after,
@@ -122,14 +126,14 @@ class RolloutController {
             @PathVariable String tag,
             @RequestParam(required = false)
                     @Pattern(
-                            regexp = "offline|" + SubscriberState.REPORTABLE,
+                            regexp = "offline|waiting|downloading|staged|live|failed",
                             message = "must be offline, waiting, downloading, staged, live or failed")
                     @Nullable
                     String state,
             @Parameter(description = AFTER) @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
-        SubscriberState wanted = state == null ? null : SubscriberState.parse(state);
+        State wanted = state == null ? null : State.valueOf(state.toUpperCase(Locale.ROOT));
         return queries.subscribers(
                 visible(TagId.of(owner, name, tag), caller), wanted, after, limit, blocks.sightOf(caller));
     }

@@ -1,14 +1,14 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.store.StoreGauges;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
@@ -40,16 +40,16 @@ class RolloutMetrics {
                 .description("The longest time that is left of a soak")
                 .baseUnit("seconds")
                 .register(registry);
-        for (String status : List.of(Health.STARTING, Health.HEALTHY, Health.UNHEALTHY)) {
+        for (Health.Status status : Health.Status.values()) {
             store.gauge("fileswarm.subscriber.health", () -> reports.countWithHealth(status))
                     .description("Pairs of subscriber and tag by the last reported health")
-                    .tag("status", status)
+                    .tag("status", status.toString())
                     .register(registry);
         }
         for (Phase phase : Phase.values()) {
             store.gauge("fileswarm.rollouts", () -> rollouts.countIn(phase))
                     .description("Tags by the phase of their last rollout")
-                    .tag("phase", label(phase))
+                    .tag("phase", phase.toString())
                     .register(registry);
             transitions(phase);
             if (!phase.isGated()) continue;
@@ -57,13 +57,13 @@ class RolloutMetrics {
                     .description(
                             "Time since the start of the oldest rollout in a phase that has an online subscriber and is not soaking")
                     .baseUnit("seconds")
-                    .tag("phase", label(phase))
+                    .tag("phase", phase.toString())
                     .register(registry);
         }
-        for (SubscriberState state : EnumSet.complementOf(EnumSet.of(SubscriberState.OFFLINE))) {
+        for (State state : State.REPORTED) {
             store.gauge("fileswarm.subscriber.states", () -> reports.countIn(state))
                     .description("Pairs of subscriber and tag by the last reported state")
-                    .tag("state", label(state))
+                    .tag("state", state.toString())
                     .register(registry);
             transitions(state);
         }
@@ -73,30 +73,26 @@ class RolloutMetrics {
         transitions(phase).increment();
     }
 
-    void reported(SubscriberState state) {
+    void reported(State state) {
         transitions(state).increment();
     }
 
     private Counter transitions(Phase phase) {
         return Counter.builder("fileswarm.rollout.transitions")
                 .description("Rollouts that this tracker moved into a phase")
-                .tag("phase", label(phase))
+                .tag("phase", phase.toString())
                 .register(registry);
     }
 
-    private Counter transitions(SubscriberState state) {
+    private Counter transitions(State state) {
         return Counter.builder("fileswarm.subscriber.transitions")
                 .description("Changes of state that subscribers reported to this tracker")
-                .tag("state", label(state))
+                .tag("state", state.toString())
                 .register(registry);
     }
 
     private static long secondsSince(Optional<Instant> start, Clock clock) {
         return start.map(time -> Duration.between(time, clock.instant()).toSeconds())
                 .orElse(0L);
-    }
-
-    private static String label(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 }

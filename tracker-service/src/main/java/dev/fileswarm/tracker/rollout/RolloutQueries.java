@@ -2,6 +2,8 @@ package dev.fileswarm.tracker.rollout;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.RolloutStatus;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.CurrentTag;
@@ -58,7 +60,7 @@ class RolloutQueries {
     record Filter(
             @Nullable PeerName owner,
             @Nullable String name,
-            RolloutView.@Nullable Status status,
+            @Nullable RolloutStatus status,
             Predicate<Audience> isVisible) {}
 
     RolloutQueries(
@@ -110,8 +112,7 @@ class RolloutQueries {
     }
 
     /** By name. */
-    Page<SubscriberView> subscribers(
-            TagId id, @Nullable SubscriberState state, @Nullable String after, int limit, Sight sight) {
+    Page<SubscriberView> subscribers(TagId id, @Nullable State state, @Nullable String after, int limit, Sight sight) {
         String previous = Objects.requireNonNullElse(Cursor.SUBSCRIBERS.key(after), "");
         List<SubscriberView> matching = readForPage(id, after == null).subscriberViews(sight).stream()
                 .filter(view ->

@@ -3,6 +3,8 @@ package dev.fileswarm.tracker.rollout;
 import static dev.fileswarm.tracker.rollout.Participant.among;
 import static dev.fileswarm.tracker.rollout.Participant.names;
 
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.Strategy;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -157,18 +159,17 @@ record RolloutState(
     /** The subscribers that the others need not wait for. An unhealthy one holds up neither a rollback nor a released version. */
     private Predicate<Participant> hasPassed(Strategy strategy) {
         if (!strategy.rollback() && phase != Phase.RELEASED) return Participant::isLive;
-        return one -> one.is(SubscriberState.LIVE)
+        return one -> one.is(State.LIVE)
                 ? one.condition() != Participant.Condition.STARTING
-                : one.is(SubscriberState.STAGED) && one.isUnhealthyOnVersion();
+                : one.is(State.STAGED) && one.isUnhealthyOnVersion();
     }
 
     /** Why an online subscriber in this state cannot go on; null if the rollout is not the reason. */
     @Nullable
-    String obstacleOf(String name, SubscriberState state) {
-        if (state == SubscriberState.WAITING
-                && batch != null
-                && batch.finishing().contains(name)) return "its hook from the previous rollout has not ended";
-        if (state != SubscriberState.STAGED || maySwitch(name)) return null;
+    String obstacleOf(String name, State state) {
+        if (state == State.WAITING && batch != null && batch.finishing().contains(name))
+            return "its hook from the previous rollout has not ended";
+        if (state != State.STAGED || maySwitch(name)) return null;
         return switch (phase) {
             case STAGING -> "waits for the other downloads";
             case CANARY -> {
@@ -185,12 +186,10 @@ record RolloutState(
     private RolloutState expose(List<Participant> all) {
         if (phase == Phase.RELEASED) return withLosses(losses.exposing(List.of()));
         Predicate<Participant> mayHaveSwitched =
-                batch == null ? Participant::hasVersion : among(admitted()).or(one -> one.is(SubscriberState.LIVE));
+                batch == null ? Participant::hasVersion : among(admitted()).or(one -> one.is(State.LIVE));
         return withLosses(losses.exposing(names(
                 all,
-                among(canaries)
-                        .and(mayHaveSwitched.or(among(losses.exposed())))
-                        .and(one -> !one.is(SubscriberState.FAILED)))));
+                among(canaries).and(mayHaveSwitched.or(among(losses.exposed()))).and(one -> !one.is(State.FAILED)))));
     }
 
     private boolean missesCanary(Strategy strategy, List<Participant> all) {
@@ -223,7 +222,7 @@ record RolloutState(
             case RELEASED -> among(deferred()).and(_ -> stopsAtAny);
             case HALTED -> _ -> false;
         };
-        return all.stream().filter(one -> one.is(SubscriberState.FAILED)).anyMatch(counts);
+        return all.stream().filter(one -> one.is(State.FAILED)).anyMatch(counts);
     }
 
     private static boolean isStaged(List<Participant> all) {
@@ -277,9 +276,8 @@ record RolloutState(
     }
 
     private static Predicate<Participant> isInCanaryPool(Strategy strategy) {
-        return one -> one.isExpected()
-                && !one.is(SubscriberState.FAILED)
-                && (strategy.canaryGroup() == null || one.inCanaryGroup());
+        return one ->
+                one.isExpected() && !one.is(State.FAILED) && (strategy.canaryGroup() == null || one.inCanaryGroup());
     }
 
     /**
@@ -308,10 +306,10 @@ record RolloutState(
     /** A blocked minority does not hold up the release, or one unmounted disk would keep every version from becoming good. */
     private boolean isRolledOut(Strategy strategy, List<Participant> all) {
         List<Participant> remaining = all.stream()
-                .filter(one -> one.isExpected() && !one.is(SubscriberState.FAILED))
+                .filter(one -> one.isExpected() && !one.is(State.FAILED))
                 .filter(hasPassed(strategy).negate())
                 .toList();
-        long live = all.stream().filter(one -> one.is(SubscriberState.LIVE)).count();
+        long live = all.stream().filter(one -> one.is(State.LIVE)).count();
         return admitted().isEmpty()
                 && remaining.stream().allMatch(Participant::blocked)
                 && remaining.size() < Math.max(1, live);
@@ -322,8 +320,7 @@ record RolloutState(
     }
 
     private RolloutState release(List<Participant> all) {
-        return to(Phase.RELEASED)
-                .withBatch(places -> places.deferring(names(all, one -> !one.is(SubscriberState.LIVE))));
+        return to(Phase.RELEASED).withBatch(places -> places.deferring(names(all, one -> !one.is(State.LIVE))));
     }
 
     /** After a failure in a pause, the canaries have to become live again. */

@@ -5,6 +5,7 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.shared.Caches;
 import dev.fileswarm.tracker.store.BulkInsert;

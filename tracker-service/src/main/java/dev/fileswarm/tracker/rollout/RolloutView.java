@@ -3,14 +3,16 @@ package dev.fileswarm.tracker.rollout;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.RolloutStatus;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.artifact.VersionView;
 import dev.fileswarm.tracker.peer.Sight;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +132,7 @@ public record RolloutView(
                 description =
                         "`failed` if the rollout has halted, a subscriber has failed, or an online one is unhealthy on the version."
                                 + " Otherwise `complete` if it is released, a subscriber is live and `pending` is 0.")
-        Status status) {
+        RolloutStatus status) {
 
     @Schema(
             name = "SubscriberCounts",
@@ -150,37 +152,25 @@ public record RolloutView(
             int unhealthy) {
 
         static Counts of(List<SubscriberView> all) {
-            ToIntFunction<SubscriberState> count = state ->
+            ToIntFunction<State> count = state ->
                     (int) all.stream().filter(one -> one.state() == state).count();
-            ToIntFunction<String> switched = status -> (int)
+            ToIntFunction<Health.Status> switched = status -> (int)
                     all.stream().filter(one -> one.hasSwitchedAndIs(status)).count();
             return new Counts(
-                    count.applyAsInt(SubscriberState.OFFLINE),
-                    count.applyAsInt(SubscriberState.WAITING),
-                    count.applyAsInt(SubscriberState.DOWNLOADING),
-                    count.applyAsInt(SubscriberState.STAGED) + switched.applyAsInt(Health.STARTING),
+                    count.applyAsInt(State.OFFLINE),
+                    count.applyAsInt(State.WAITING),
+                    count.applyAsInt(State.DOWNLOADING),
+                    count.applyAsInt(State.STAGED) + switched.applyAsInt(Health.Status.STARTING),
                     (int) all.stream().filter(SubscriberView::countsAsLive).count(),
-                    count.applyAsInt(SubscriberState.FAILED),
-                    switched.applyAsInt(Health.UNHEALTHY));
+                    count.applyAsInt(State.FAILED),
+                    switched.applyAsInt(Health.Status.UNHEALTHY));
         }
     }
 
-    enum Status {
-        @JsonProperty("running")
-        RUNNING,
-        @JsonProperty("complete")
-        COMPLETE,
-        @JsonProperty("failed")
-        FAILED;
-
-        static Status parse(String text) {
-            return valueOf(text.toUpperCase(Locale.ROOT));
-        }
-
-        static Status of(Phase phase, Counts counts, int pending) {
-            if (phase == Phase.HALTED || counts.failed() > 0) return FAILED;
-            return phase == Phase.RELEASED && counts.live() > 0 && pending == 0 ? COMPLETE : RUNNING;
-        }
+    private static RolloutStatus statusOf(Phase phase, Counts counts, int pending) {
+        if (phase == Phase.HALTED || counts.failed() > 0) return RolloutStatus.FAILED;
+        boolean isComplete = phase == Phase.RELEASED && counts.live() > 0 && pending == 0;
+        return isComplete ? RolloutStatus.COMPLETE : RolloutStatus.RUNNING;
     }
 
     static RolloutView of(Rollout rollout, VersionView version, Sight sight, boolean recovering) {
@@ -230,6 +220,6 @@ public record RolloutView(
                 Math.max(lost.size(), batch == null ? 0 : batch.lost()),
                 sight.hidesAnybody() ? List.of() : lost,
                 pending,
-                rollout.isUnhealthyFor(sight) ? Status.FAILED : Status.of(document.phase(), counts, pending));
+                rollout.isUnhealthyFor(sight) ? RolloutStatus.FAILED : statusOf(document.phase(), counts, pending));
     }
 }

@@ -1,5 +1,9 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.PeerInfo;
@@ -22,16 +26,23 @@ record Subscriber(
         return peer.name().lowerCase();
     }
 
-    /** A retry makes an online subscriber check its files, so it counts as live only once it has said so again. */
+    /**
+     * What its last report means for a rollout. One about another move, or a failure in another attempt, counts as waiting. A retry makes
+     * an online subscriber check its files, so it counts as live only once it has said so again.
+     */
     Report reportIn(RolloutDocument rollout) {
-        if (needsUpgrade && peer.online())
-            return Report.failed(
-                    rollout, stored == null ? null : stored.report().liveVersion(), Audience.NEEDS_UPGRADE);
-        if (stored == null) return Report.waiting(rollout, null);
-        Report report = stored.report().in(rollout);
-        boolean isUnchecked =
-                peer.online() && report.state() == SubscriberState.LIVE && report.attempt() != rollout.attempt();
-        return isUnchecked ? Report.waiting(rollout, report.liveVersion()) : report;
+        if (needsUpgrade && peer.online()) return inferred(rollout, State.FAILED, Audience.NEEDS_UPGRADE);
+        if (stored == null) return inferred(rollout, State.WAITING, null);
+        Report report = stored.report();
+        boolean endsWithAttempt = report.state() == State.FAILED || (report.state() == State.LIVE && peer.online());
+        boolean isOutdated =
+                report.counter() != rollout.counter() || (endsWithAttempt && report.attempt() != rollout.attempt());
+        return isOutdated ? inferred(rollout, State.WAITING, null) : report;
+    }
+
+    private Report inferred(RolloutDocument rollout, State state, @Nullable String reason) {
+        Long liveVersion = stored == null ? null : stored.report().liveVersion();
+        return Report.inferred(rollout.counter(), rollout.attempt(), state, liveVersion, reason);
     }
 
     Participant participantIn(RolloutDocument rollout, Strategy strategy, long version) {
@@ -56,8 +67,7 @@ record Subscriber(
         if (stored == null || stored.report().isWell()) return Participant.Condition.WELL;
         Report last = stored.report();
         if (!last.isUnhealthy()) return Participant.Condition.STARTING;
-        boolean isCleared =
-                last.attempt() != rollout.attempt() && (!peer.online() || last.state() == SubscriberState.FAILED);
+        boolean isCleared = last.attempt() != rollout.attempt() && (!peer.online() || last.state() == State.FAILED);
         return last.counter() == rollout.counter() && !isCleared && last.isUnhealthyOn(version)
                 ? Participant.Condition.UNHEALTHY
                 : Participant.Condition.FORMER_TROUBLE;
@@ -76,7 +86,7 @@ record Subscriber(
         // A report about another move has lost its attachments in `reportIn`.
         boolean hasWithdrawn =
                 report.attachments() != null && attachments.withdrawn() && report.attempt() == rollout.attempt();
-        if (hasWithdrawn || report.state() == SubscriberState.LIVE) return Participant.Role.ABSTAINER;
+        if (hasWithdrawn || report.state() == State.LIVE) return Participant.Role.ABSTAINER;
         return attachments.hasHook() ? Participant.Role.JUDGE : Participant.Role.HOOKLESS;
     }
 
@@ -100,7 +110,7 @@ record Subscriber(
 
     /** Whether it is an ephemeral member whose lease has ended. Its failure in this attempt still counts. */
     boolean hasVanishedFrom(RolloutDocument rollout) {
-        return peer.vanished() && !excused && reportIn(rollout).state() != SubscriberState.FAILED;
+        return peer.vanished() && !excused && reportIn(rollout).state() != State.FAILED;
     }
 
     private Participant.Presence presence() {

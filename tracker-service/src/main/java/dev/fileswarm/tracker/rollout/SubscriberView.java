@@ -3,6 +3,11 @@ package dev.fileswarm.tracker.rollout;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.Locale;
@@ -19,7 +24,7 @@ record SubscriberView(
                 requiredMode = REQUIRED,
                 description = "An offline peer is `offline` unless it has failed, or is live and reports no `health`."
                         + " A `live` peer counts as live only if its `health` is absent or `healthy`.")
-        SubscriberState state,
+        State state,
 
         @Schema(requiredMode = REQUIRED) boolean online,
 
@@ -55,7 +60,7 @@ record SubscriberView(
         @Nullable
         Long bytesImported,
 
-        @Nullable Step step,
+        @Nullable StepProgress step,
         @Nullable Attachments attachments,
         @Nullable Health health) {
     /** Publishers before 0.4.0 show only this of {@code noEligibleCanary}. */
@@ -72,16 +77,13 @@ record SubscriberView(
         Report report = subscriber.reportIn(rollout);
         boolean online = subscriber.peer().online();
         ReportDocument stored = subscriber.stored();
-        String obstacle = noEligibleCanary && report.state() == SubscriberState.STAGED
-                ? NO_CANARY
-                : remarkOn(participant, rollout, canary);
+        String obstacle =
+                noEligibleCanary && report.state() == State.STAGED ? NO_CANARY : remarkOn(participant, rollout, canary);
         // Only its agent can tell whether a server still answers.
         boolean staysLive = participant.isLive() && subscriber.health() == null;
         return new SubscriberView(
                 subscriber.peer().name().value(),
-                online || staysLive || participant.is(SubscriberState.FAILED)
-                        ? report.state()
-                        : SubscriberState.OFFLINE,
+                online || staysLive || participant.is(State.FAILED) ? report.state() : State.OFFLINE,
                 online,
                 required,
                 canary,
@@ -102,7 +104,7 @@ record SubscriberView(
 
     /** Publishers before 0.5.0 show only this of a subscriber's health. */
     private static @Nullable String remarkOn(Participant one, RolloutDocument rollout, boolean canary) {
-        if (!one.is(SubscriberState.LIVE)) return rollout.state().obstacleOf(one.name(), one.state());
+        if (!one.is(State.LIVE)) return rollout.state().obstacleOf(one.name(), one.state());
         if (!one.isLive()) return one.isUnhealthy() ? "its server is unhealthy" : "its server is starting";
         if (rollout.haltedBy().contains(one.name())) return "was unhealthy, which halted the rollout";
         return canary && one.lacksConsumer() && rollout.soak() != null
@@ -111,21 +113,21 @@ record SubscriberView(
     }
 
     boolean countsAsLive() {
-        return state == SubscriberState.LIVE && (health == null || health.is(Health.HEALTHY));
+        return state == State.LIVE && (health == null || health.is(Health.Status.HEALTHY));
     }
 
     /** Whether the rollout of a version still waits for it. One that was healthy on the version when it went offline has done its part. */
     boolean isPendingFor(long version) {
-        boolean leftHealthy = state == SubscriberState.OFFLINE
+        boolean leftHealthy = state == State.OFFLINE
                 && health != null
-                && health.is(Health.HEALTHY)
+                && health.is(Health.Status.HEALTHY)
                 && health.version() == version
                 && Objects.equals(liveVersion, version);
         return required && !countsAsLive() && !leftHealthy;
     }
 
-    boolean hasSwitchedAndIs(String status) {
-        return state == SubscriberState.LIVE && health != null && health.is(status);
+    boolean hasSwitchedAndIs(Health.Status status) {
+        return state == State.LIVE && health != null && health.is(status);
     }
 
     /** The name in lower case, by which lists are sorted. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.peer.Membership;
@@ -65,7 +66,7 @@ class Subscribers {
         reports.deleteAll(peers.recallAll(names).values().stream()
                 .filter(peer -> peer.vanished() && !grace.excuses(peer.lastSeenAt(), now))
                 .flatMap(peer -> reports.ofMember(Membership.of(peer).text()).stream())
-                .filter(stored -> stored.report().state() != SubscriberState.FAILED)
+                .filter(stored -> stored.report().state() != State.FAILED)
                 .toList());
     }
 }

@@ -55,7 +55,9 @@ class SubscriptionStore implements StoreIndexes {
         return Plain.find(
                 mongo,
                 SubscriptionsDocument.class,
-                Filters.in("_id", peers.stream().map(PeerName::lowerCase).distinct().toList()));
+                Filters.in(
+                        "_id",
+                        peers.stream().map(PeerName::lowerCase).distinct().toList()));
     }
 
     /** Leaves out what an earlier registration of a name left behind. */
@@ -130,7 +132,7 @@ class SubscriptionStore implements StoreIndexes {
     void delete(String member) {
         mongo.execute(
                 SUBSCRIPTIONS,
-                all -> all.deleteOne(
-                        Filters.and(Filters.eq("_id", Membership.nameIn(member).lowerCase()), Filters.eq("member", member))));
+                all -> all.deleteOne(Filters.and(
+                        Filters.eq("_id", Membership.nameIn(member).lowerCase()), Filters.eq("member", member))));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.ReadAccess;
@@ -162,7 +163,7 @@ class Subscriptions {
                 .toList();
         // A failure still counts against its version after the subscriber has left.
         dropped.stream()
-                .filter(report -> report.report().state() == SubscriberState.FAILED)
+                .filter(report -> report.report().state() == State.FAILED)
                 .forEach(report -> history.record(TagId.parse(report.rollout())));
         if (!next.equals(former)) {
             if (!next.archives().containsAll(former.archives())) archives.forget(member);

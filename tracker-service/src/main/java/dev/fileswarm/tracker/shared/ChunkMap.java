@@ -32,8 +32,7 @@ public final class ChunkMap {
     public static ChunkMap ofText(int chunkCount, String base64Url) {
         // Refused before it is decoded, so that a hostile text costs nothing.
         if (base64Url.length() > 4L * Math.ceilDiv(byteCount(chunkCount), 3))
-            throw new InvalidValue(
-                    "The map is too long. Its length in bytes must be " + byteCount(chunkCount) + ".");
+            throw new InvalidValue("The map is too long. Its length in bytes must be " + byteCount(chunkCount) + ".");
         try {
             return of(chunkCount, Base64.getUrlDecoder().decode(base64Url));
         } catch (InvalidValue e) {

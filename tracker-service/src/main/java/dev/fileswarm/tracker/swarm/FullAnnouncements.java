@@ -85,6 +85,8 @@ class FullAnnouncements {
 
     void remove(Membership member) {
         mongo.remove(
-                Query.query(where("_id").is(member.name().lowerCase()).and("member").is(member.text())), Mark.class);
+                Query.query(
+                        where("_id").is(member.name().lowerCase()).and("member").is(member.text())),
+                Mark.class);
     }
 }

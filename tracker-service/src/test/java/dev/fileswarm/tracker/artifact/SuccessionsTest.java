@@ -84,7 +84,8 @@ class SuccessionsTest {
         alias.api().get("/api/v1/bans").isProblem(401, "not-signed-in");
         ann.signIn(0, 0).isProblem(403, "bad-signature");
         operator().delete("/api/v1/bans/" + alias.name()).is(204);
-        String placeholder = "retired-" + HexFormat.of().formatHex(Digest.sha256(ann.key()).toBytes(), 0, 12);
+        String placeholder =
+                "retired-" + HexFormat.of().formatHex(Digest.sha256(ann.key()).toBytes(), 0, 12);
         operator().delete("/api/v1/bans/" + placeholder).isProblem(403, "not-allowed");
         operator().delete("/api/v1/peers/" + ann.name()).is(204);
         alias.signIn(0, 0).isProblem(403, "banned");

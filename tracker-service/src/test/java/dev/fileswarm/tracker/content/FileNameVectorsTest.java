@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tracker and agent share no code, so one list says for both under which names files are offered. */
+/** One list says for both under which names files are offered. */
 class FileNameVectorsTest {
     private static final Path VECTORS = Path.of("..", "docs", "internals", "file-name-vectors.txt");
     private static final String CONTENT = "cd".repeat(32) + "-7";

@@ -110,7 +110,8 @@ class DialBackTest {
 
     @Test
     void an_earlier_tracker_reads_the_request_as_mail_for_nobody() {
-        Document stored = FeedCodec.encode(new FeedEvent.DialBack(new PeerName("ben"), List.of(new PeerName("laptop"))));
+        Document stored =
+                FeedCodec.encode(new FeedEvent.DialBack(new PeerName("ben"), List.of(new PeerName("laptop"))));
         stored.remove("dialers");
         assertThat(FeedCodec.decode(stored)).isEqualTo(new FeedEvent.Mail("", List.of()));
     }

@@ -74,9 +74,13 @@ class IdentityVectorsTest {
                 vector.get("udpPort").asInt());
         String signature = vector.get("signature").asString();
 
-        assertThat(proof.payload()).asString(StandardCharsets.UTF_8).isEqualTo(vector.get("payload").asString());
-        assertThat(PeerKey.of(bytes("/member/publicKey")).verifies(proof.payload(), signature)).isTrue();
-        assertThat(PeerKey.of(bytes("/cluster/publicKey")).verifies(proof.payload(), signature)).isFalse();
+        assertThat(proof.payload())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(vector.get("payload").asString());
+        assertThat(PeerKey.of(bytes("/member/publicKey")).verifies(proof.payload(), signature))
+                .isTrue();
+        assertThat(PeerKey.of(bytes("/cluster/publicKey")).verifies(proof.payload(), signature))
+                .isFalse();
     }
 
     @Test
@@ -88,7 +92,8 @@ class IdentityVectorsTest {
     @ParameterizedTest(name = "{index}")
     @FieldSource("GRANTS")
     void issues_the_same_grant(JsonNode vector) {
-        String grant = credentials.grant(new Scope(vector.get("scope").asString()),
+        String grant = credentials.grant(
+                new Scope(vector.get("scope").asString()),
                 MEMBER.key(),
                 vector.get("epoch").asLong());
 

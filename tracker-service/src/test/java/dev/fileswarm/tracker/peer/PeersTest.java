@@ -232,8 +232,7 @@ class PeersTest {
         String[] parts = session.text("credential").split("\\.");
         byte[] payload = Base64.getUrlDecoder().decode(parts[0]);
         byte[] key = Base64.getUrlDecoder().decode(about.path("clusterKey").asString());
-        assertThat(PeerKey.of(key).verifies(payload, parts[1]))
-                .isTrue();
+        assertThat(PeerKey.of(key).verifies(payload, parts[1])).isTrue();
         Instant expires = Instant.parse(session.text("credentialExpiresAt"));
         assertThat(new String(payload, StandardCharsets.UTF_8).split("\n"))
                 .containsExactly(

@@ -32,8 +32,9 @@ class RenewalsOnGivenStoreTest {
             // Registered in another order than that of their names, so that the store has them in another, too.
             for (int i = 0; i < PEERS; i++) {
                 TestPeer peer = TestPeer.registered(one.api(), "p" + (i * 37 % PEERS));
-                peers.add(toBeRenewedAtOnce(
-                        one.bean(PeerStore.class).find(new PeerName(peer.name())).orElseThrow()));
+                peers.add(toBeRenewedAtOnce(one.bean(PeerStore.class)
+                        .find(new PeerName(peer.name()))
+                        .orElseThrow()));
             }
             Random random = new Random(1);
             for (int round = 1; round <= ROUNDS; round++) {

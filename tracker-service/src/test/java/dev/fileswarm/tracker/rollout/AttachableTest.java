@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.rollout.Attachments;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;

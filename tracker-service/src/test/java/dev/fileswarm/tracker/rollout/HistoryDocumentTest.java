@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.TagMove;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,12 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.Strategy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -118,7 +121,7 @@ class RolloutStateTest {
         return new Participant(
                 parts[0],
                 presence,
-                SubscriberState.parse(parts[1]),
+                State.valueOf(parts[1].toUpperCase(Locale.ROOT)),
                 false,
                 false,
                 false,

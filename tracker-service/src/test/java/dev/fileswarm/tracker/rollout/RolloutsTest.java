@@ -3,6 +3,9 @@ package dev.fileswarm.tracker.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
@@ -182,24 +185,7 @@ class RolloutsTest extends RolloutFixture {
     void a_transition_that_a_killed_tracker_never_made_is_made_by_another_trackers_sweep() {
         TestPeer web = subscriber("web");
         TestRollout rollout = start(1, ONE_CANARY);
-        Report live = new Report(
-                rollout.counter(),
-                0,
-                SubscriberState.LIVE,
-                1L,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        Report live = Report.inferred(rollout.counter(), 0, State.LIVE, 1L, null);
         String member = Membership.of(tracker().bean(Peers.class).known(new PeerName(web.name())))
                 .text();
         tracker()
@@ -331,13 +317,20 @@ class RolloutsTest extends RolloutFixture {
     void an_invalid_report_is_refused_whole() {
         TestPeer web = subscriber("web");
         TestRollout rollout = start(1, Map.of());
+        Map<String, Object> withoutCounter = rollout.item("live");
+        withoutCounter.remove("counter");
         Map.of(
                         "items[1].state", rollout.item("offline"),
+                        "items[1].counter", withoutCounter,
                         "items[1].bytesDone", rollout.item("live", "bytesDone", -1),
                         "items[1].reason", rollout.item("failed", "reason", "x".repeat(2_001)))
                 .forEach((field, item) -> TestRollout.send(web.api(), List.of(rollout.item("live"), item))
                         .isProblem(400, "validation-failed")
                         .names(field));
+        for (String state : List.of("archived", "LIVE", "sleeping", ""))
+            TestRollout.send(web.api(), List.of(rollout.item(state)))
+                    .isProblem(400, "validation-failed")
+                    .names("items[0].state");
         TestRollout.send(web.api(), Collections.nCopies(101, rollout.item("live")))
                 .isProblem(400, "validation-failed");
         assertThat(rollout.read().at("/counts/waiting")).isEqualTo("1");

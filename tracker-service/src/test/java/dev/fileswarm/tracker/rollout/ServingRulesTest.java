@@ -2,6 +2,8 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.artifact.Strategy;
 import java.time.Instant;
 import java.util.List;
@@ -131,7 +133,7 @@ class ServingRulesTest {
         return new Participant(
                 words.get(0),
                 named(words, Participant.Presence.ONLINE),
-                SubscriberState.parse(words.get(1)),
+                State.valueOf(words.get(1).toUpperCase(Locale.ROOT)),
                 words.contains("blocked"),
                 false,
                 false,

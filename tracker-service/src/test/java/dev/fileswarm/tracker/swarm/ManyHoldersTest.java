@@ -135,6 +135,7 @@ class ManyHoldersTest {
 
     private static HoldingDocument holding(String content, String peer) {
         Stamp stamp = new Stamp(new Membership(new PeerName(peer), Instant.ofEpochMilli(1_790_000_000_000L)), 1, 1);
-        return HoldingDocument.of(stamp, new Announcement(ContentId.parse(content), ChunkMap.complete(20)), Instant.EPOCH);
+        return HoldingDocument.of(
+                stamp, new Announcement(ContentId.parse(content), ChunkMap.complete(20)), Instant.EPOCH);
     }
 }

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.SubscriberProgress;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,14 @@
 package dev.fileswarm.agent.base.model;
 
 import static dev.fileswarm.protocol.InvalidValue.quote;
+import static dev.fileswarm.protocol.rollout.MoveAttributes.BATCH;
+import static dev.fileswarm.protocol.rollout.MoveAttributes.CANARY;
+import static dev.fileswarm.protocol.rollout.MoveAttributes.CANARY_GROUP;
+import static dev.fileswarm.protocol.rollout.MoveAttributes.MAX_SOAK;
+import static dev.fileswarm.protocol.rollout.MoveAttributes.PAUSE;
+import static dev.fileswarm.protocol.rollout.MoveAttributes.SOAK;
+import static dev.fileswarm.protocol.rollout.MoveAttributes.TOGETHER;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,17 +31,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Strategy(
         @Nullable String canary, boolean together, @Nullable String batch, boolean pause, long soakSeconds) {
-    public static final Duration MAX_SOAK = Duration.ofDays(30);
-
     private static final Pattern SIZE = Pattern.compile("[1-9][0-9]{0,5}|([1-9][0-9]?|100)%");
     private static final Pattern GROUP = Pattern.compile("@[a-z0-9][a-z0-9._-]{0,31}");
-    private static final String CANARY = "canary";
-    private static final String CANARY_GROUP = "canary-group";
-    private static final String TOGETHER = "together";
-    private static final String BATCH = "batch";
     private static final String RENEWED_BATCH = "renewed-batch";
-    private static final String PAUSE = "pause";
-    private static final String SOAK = "soak";
     private static final List<String> KEYS = List.of(CANARY, CANARY_GROUP, TOGETHER, BATCH, PAUSE, SOAK);
 
     /** Every subscriber switches as soon as it has the version. */
@@ -127,7 +125,7 @@ public record Strategy(
 
     private static String requireGroup(String group) {
         if (GROUP.matcher(group).matches()) return group;
-        throw new IllegalArgumentException("invalid group " + quote(group)
-                + ": expected @ and 1 to 32 letters, digits, '.', '_' or '-'");
+        throw new IllegalArgumentException(
+                "invalid group " + quote(group) + ": expected @ and 1 to 32 letters, digits, '.', '_' or '-'");
     }
 }

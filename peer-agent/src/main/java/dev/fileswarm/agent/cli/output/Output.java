@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.output;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.StepMeter;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.output;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;

@@ -6,9 +6,9 @@ import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.GatewayUsage;
-import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.TrafficStatus;
+import dev.fileswarm.protocol.rollout.State;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -120,8 +120,8 @@ public final class AgentMetrics {
             if (status.subscription().monitorsHealth() || status.health().isPresent())
                 unhealthy.put(labels, status.trouble().isPresent() ? 1L : 0L);
             if (status.wantedVersion() != null) wanted.put(labels, status.wantedVersion());
-            for (SubscriberProgress.State state : SubscriberProgress.State.values()) {
-                if (state == SubscriberProgress.State.ARCHIVED && !isArchive) continue;
+            for (State state : State.values()) {
+                if (state == State.ARCHIVED && !isArchive) continue;
                 states.put(
                         labels.add("state", state.toString()),
                         state == status.progress().state() ? 1L : 0L);

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -94,7 +95,7 @@ final class ArchiveWait {
     private boolean isDownloading(Archive archive) {
         return archive.online()
                 && archive.find(request.version())
-                        .filter(version -> version.state().equals("downloading"))
+                        .filter(version -> version.state() == State.DOWNLOADING)
                         .isPresent();
     }
 
@@ -102,7 +103,7 @@ final class ArchiveWait {
         int attempt = rollout.counter() == request.counter() ? rollout.attempt() : 0;
         return (!archive.online() && !archive.recovering())
                 || archive.find(request.version())
-                        .filter(version -> version.state().equals("failed") && version.attempt() >= attempt)
+                        .filter(version -> version.state() == State.FAILED && version.attempt() >= attempt)
                         .isPresent();
     }
 

@@ -106,7 +106,7 @@ public final class Rollouts implements RolloutsService {
                         .mapToLong(SignedVersion::number)
                         .max()
                         .orElse(0);
-        return snapshot.in(RolloutSnapshot.State.FAILED).stream()
+        return snapshot.in(RolloutSnapshot.Standing.FAILED).stream()
                 .anyMatch(subscriber -> subscriber.liveVersion() != null && subscriber.liveVersion() > newest);
     }
 

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.fleet.rollout;
 
 import dev.fileswarm.agent.service.Requirement;
 import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.service.RolloutsService.WatchListener;
 import dev.fileswarm.agent.service.SourceProblem;
 import dev.fileswarm.agent.service.WatchRequest;
@@ -34,7 +34,7 @@ final class Watch {
 
     /** How far a subscriber is. */
     private record Position(
-            PeerName peer, State state, @Nullable Long bytes, long stepBytes) {}
+            PeerName peer, Standing state, @Nullable Long bytes, long stepBytes) {}
 
     private final Rollouts rollouts;
     private final Rollouts.Source source;
@@ -130,10 +130,10 @@ final class Watch {
         List<Subscriber> awaited =
                 snapshot.rollout().released() && !missing.isEmpty() ? missing : snapshot.subscribers();
         return awaited.stream()
-                .filter(one -> one.online() && (State.of(one) != State.WAITING || one.step() != null))
+                .filter(one -> one.online() && (Standing.of(one) != Standing.WAITING || one.step() != null))
                 .map(one -> new Position(
                         one.peer(),
-                        State.of(one),
+                        Standing.of(one),
                         one.bytesDone(),
                         one.step() == null ? 0 : one.step().bytesDone()))
                 .collect(Collectors.toSet());
@@ -144,12 +144,12 @@ final class Watch {
                 .filter(Subscriber::online)
                 .forEach(subscriber -> onlineAtStart.add(subscriber.peer()));
         if (snapshot.subscribers().isEmpty()) explainNoSubscribers(snapshot.rollout());
-        else if (onlineAtStart.isEmpty() && snapshot.in(State.LIVE).isEmpty())
+        else if (onlineAtStart.isEmpty() && snapshot.in(Standing.LIVE).isEmpty())
             listener.warning("no subscriber is online; waiting for " + RolloutSnapshot.names(snapshot.subscribers()));
         List<String> archivedOn = archives.names();
         if (!archivedOn.isEmpty()
                 && onlineAtStart.isEmpty()
-                && snapshot.in(State.LIVE).isEmpty())
+                && snapshot.in(Standing.LIVE).isEmpty())
             listener.warning("only archives are online (" + String.join(", ", archivedOn)
                     + "), and a version is never live there; to wait for a copy instead, use --wait-copies 1");
     }
@@ -172,7 +172,7 @@ final class Watch {
     }
 
     private static boolean isLiveOn(int percent, RolloutSnapshot snapshot, Predicate<Subscriber> counts) {
-        long live = snapshot.in(State.LIVE).stream().filter(counts).count();
+        long live = snapshot.in(Standing.LIVE).stream().filter(counts).count();
         return live > 0
                 && 100 * live
                         >= percent
@@ -182,7 +182,7 @@ final class Watch {
     /** The subscribers that have to be live and are not. */
     private List<Subscriber> missing(RolloutSnapshot snapshot) {
         return snapshot.subscribers().stream()
-                .filter(subscriber -> State.of(subscriber) != State.LIVE)
+                .filter(subscriber -> Standing.of(subscriber) != Standing.LIVE)
                 .filter(subscriber ->
                         request.requirement() instanceof Requirement.All || isRequired(subscriber, snapshot))
                 .toList();
@@ -192,22 +192,22 @@ final class Watch {
     private boolean isRequired(Subscriber subscriber, RolloutSnapshot snapshot) {
         return onlineAtStart.contains(subscriber.peer())
                 || (subscriber.required()
-                        && (State.of(subscriber) != State.OFFLINE || !snapshot.hasSwitched(subscriber)));
+                        && (Standing.of(subscriber) != Standing.OFFLINE || !snapshot.hasSwitched(subscriber)));
     }
 
     /** Whether every online subscriber is live or unhealthy, has failed, or is held back until a person acts. */
     private static boolean isSettled(RolloutSnapshot snapshot) {
         Rollout rollout = snapshot.rollout();
         boolean holdsStaged = rollout.paused() || (rollout.batch() != null && !rollout.rollback());
-        return snapshot.in(State.WAITING).isEmpty()
-                && snapshot.in(State.DOWNLOADING).isEmpty()
-                && snapshot.in(State.STAGED).stream().allMatch(subscriber -> holdsStaged && !subscriber.switching());
+        return snapshot.in(Standing.WAITING).isEmpty()
+                && snapshot.in(Standing.DOWNLOADING).isEmpty()
+                && snapshot.in(Standing.STAGED).stream().allMatch(subscriber -> holdsStaged && !subscriber.switching());
     }
 
     /** Whether no subscriber downloads, and every one that lacks the version has said that it cannot go on. */
     private static boolean isStalled(RolloutSnapshot snapshot) {
-        List<Subscriber> waiting = snapshot.in(State.WAITING);
-        return snapshot.in(State.DOWNLOADING).isEmpty()
+        List<Subscriber> waiting = snapshot.in(Standing.WAITING);
+        return snapshot.in(Standing.DOWNLOADING).isEmpty()
                 && !waiting.isEmpty()
                 && waiting.stream().allMatch(subscriber -> subscriber.reason() != null);
     }

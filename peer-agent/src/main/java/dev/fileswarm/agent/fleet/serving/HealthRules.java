@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.serving;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

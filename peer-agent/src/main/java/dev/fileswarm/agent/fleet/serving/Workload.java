@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.fleet.serving;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.fleet.hook.Hook;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
+import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,22 +1,23 @@
 package dev.fileswarm.agent.fleet.subscription;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.fleet.subscription.archive.Archiver;
 import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.fleet.subscription.follow.Follower;
+import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Assignment;
-import dev.fileswarm.agent.tracker.Attachments;
-import dev.fileswarm.agent.tracker.SubscriberReport;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.Report;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,7 +46,7 @@ final class Reporter {
     private final AtomicBoolean mustResend = new AtomicBoolean();
 
     // Used by the loop's thread only.
-    private Set<SubscriberReport> sent = Set.of();
+    private Set<Report> sent = Set.of();
     private final Map<Archiver, List<Archive.Version>> sentArchives = new HashMap<>();
     private long resentNanos = System.nanoTime();
 
@@ -74,14 +75,14 @@ final class Reporter {
             sent = Set.of();
             resentNanos = System.nanoTime();
         }
-        Set<SubscriberReport> reports = new HashSet<>();
+        Set<Report> reports = new HashSet<>();
         Map<Follower, Follower.Snapshot> snapshots = new HashMap<>();
         for (Follower follower : followers.ofTags()) {
             Follower.Snapshot snapshot = follower.snapshot();
             snapshots.put(follower, snapshot);
             reportOf(follower, snapshot).ifPresent(reports::add);
         }
-        List<SubscriberReport> changed =
+        List<Report> changed =
                 reports.stream().filter(report -> !sent.contains(report)).toList();
         // A request that fails may still have arrived, so the earlier reports that it replaces no longer count as sent.
         sent = sent.stream().filter(reports::contains).collect(Collectors.toSet());
@@ -107,41 +108,47 @@ final class Reporter {
     }
 
     /** A tracker that was restored from a backup learns from a refusal which version numbers and counters it has forgotten. */
-    private Optional<SubscriberReport> reportOf(Follower follower, Follower.Snapshot status) throws IOException {
-        Follower.Refusal refusal = status.refusal();
+    private Optional<Report> reportOf(Follower follower, Follower.Snapshot status) throws IOException {
+        SubscriberState state = status.state();
+        Assignment refused = status.refusal() == null ? null : status.refusal().assignment();
+        Goal goal = state.goal();
+        if (refused == null && goal == null) return Optional.empty();
+
+        Reference reference = follower.reference();
+        SubscriberProgress progress = status.progress();
         Long linked = SubscribedFolder.linkedVersion(follower.path()).orElse(null);
-        Attachments attachments = attachmentsOf(status.state(), linked);
-        if (refusal != null) {
-            Assignment refused = refusal.assignment();
-            return Optional.of(
-                    reportOf(follower, refused.move().counter(), refused.attempt(), linked, status.progress())
-                            .withOptional(
-                                    artifacts.highestNumber(follower.reference()),
-                                    artifacts.highestCounter(follower.reference()),
-                                    null,
-                                    null,
-                                    attachments)
-                            .withHealth(healthOf(status.state())));
-        }
-        return Optional.ofNullable(status.state().goal())
-                .map(goal -> reportOf(follower, goal.counter(), goal.attempt(), linked, status.progress())
-                        .withOptional(
-                                null,
-                                null,
-                                status.importedBytes(),
-                                status.progress().step(),
-                                attachments)
-                        .withFlags(
-                                status.state().status().cause().isBlocking(),
-                                linked != null && status.state().isConfirmed(linked))
-                        .withHealth(healthOf(status.state())));
+        boolean refuses = refused != null;
+        return Optional.of(new Report(
+                Objects.requireNonNull(reference.owner()).value(),
+                reference.name().value(),
+                reference.selector().toString(),
+                refused != null
+                        ? refused.move().counter()
+                        : Objects.requireNonNull(goal).counter(),
+                refused != null
+                        ? refused.attempt()
+                        : Objects.requireNonNull(goal).attempt(),
+                progress.state(),
+                linked,
+                progress.bytesDone(),
+                progress.bytesTotal(),
+                progress.bytesPerSecond(),
+                progress.bytesReceived(),
+                progress.reason() == null ? null : Reasons.forTracker(progress.reason(), Report.MAX_REASON_LENGTH),
+                refuses ? artifacts.highestNumber(reference) : null,
+                refuses ? artifacts.highestCounter(reference) : null,
+                refuses ? null : status.importedBytes(),
+                refuses ? null : progress.step(),
+                attachmentsOf(state, linked),
+                refuses ? null : state.status().cause().isBlocking(),
+                refuses ? null : linked != null && state.isConfirmed(linked),
+                healthOf(state)));
     }
 
     private static @Nullable Health healthOf(SubscriberState state) {
         Health health = state.health();
         if (health == null || health.reason() == null) return health;
-        return Health.unhealthy(
-                health.version(), Reasons.forTracker(health.reason(), SubscriberReport.MAX_REASON_LENGTH));
+        return Health.unhealthy(health.version(), Reasons.forTracker(health.reason(), Report.MAX_REASON_LENGTH));
     }
 
     private static @Nullable Attachments attachmentsOf(SubscriberState state, @Nullable Long linked) {
@@ -157,25 +164,5 @@ final class Reporter {
                         one.hasFailed()))
                 .toList();
         return new Attachments(all.size(), listed, state.hasHook(), state.isJudged(linked), state.hasWithdrawn());
-    }
-
-    private static SubscriberReport reportOf(
-            Follower follower, long counter, int attempt, @Nullable Long linked, SubscriberProgress progress) {
-        Reference reference = follower.reference();
-        return new SubscriberReport(
-                Objects.requireNonNull(reference.owner()),
-                reference.name(),
-                reference.selector().toString(),
-                counter,
-                attempt,
-                progress.state().toString(),
-                linked,
-                progress.bytesDone(),
-                progress.bytesTotal(),
-                progress.bytesPerSecond(),
-                progress.bytesReceived(),
-                progress.reason() == null
-                        ? null
-                        : Reasons.forTracker(progress.reason(), SubscriberReport.MAX_REASON_LENGTH));
     }
 }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.TagHistory;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,7 +125,7 @@ public record ArtifactHandover(
                             .filter(move -> move.counter() <= lastCounter)
                             .toList());
         Optional<SignedVersion> version = review.version(last.version());
-        if (version.isEmpty() || (Strategy.presentIn(last.attributes()) && !"released".equals(last.phase())))
+        if (version.isEmpty() || (Strategy.presentIn(last.attributes()) && last.phase() != Phase.RELEASED))
             return new TagPlan(tag, TagAction.KEEP, null, Map.of());
         return new TagPlan(tag, TagAction.RENEW, version.get(), Map.of());
     }

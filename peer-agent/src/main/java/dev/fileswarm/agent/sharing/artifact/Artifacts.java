@@ -35,6 +35,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.List;
@@ -227,7 +228,7 @@ public final class Artifacts {
     }
 
     private boolean changesBatchOfRollback(SignedTag move, Strategy wanted) throws TrackerException {
-        return move.attributes().containsKey(SignedTag.ROLLBACK)
+        return move.attributes().containsKey(MoveAttributes.ROLLBACK)
                 && wanted.batch() != null
                 && !wanted.batch()
                         .equals(Strategy.NONE.keepingBatchOf(move.attributes()).batch())

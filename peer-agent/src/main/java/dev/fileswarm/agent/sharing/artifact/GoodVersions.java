@@ -12,6 +12,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class GoodVersions {
     /** Whether the move's rollout has steps of its strategy left, or is halted. */
     boolean isUnreleased(SignedTag current) throws TrackerException {
         return Strategy.presentIn(current.attributes())
-                && !"released".equals(history(current).moves().getFirst().phase());
+                && history(current).moves().getFirst().phase() != Phase.RELEASED;
     }
 
     private TagHistory history(SignedTag move) throws TrackerException {

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
 
 /** Finds an artifact's old versions, and which of them are still needed. Checks no signature, so that any version can go. Not thread-safe. */
 public final class OldVersions {
-    private static final Set<String> ARCHIVING_STATES = Set.of("waiting", "downloading");
+    private static final Set<State> ARCHIVING_STATES = Set.of(State.WAITING, State.DOWNLOADING);
 
     private final TrackerClient tracker;
     private final PeerName owner;

@@ -18,6 +18,7 @@ import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,7 +71,7 @@ final class Resolver {
             Phase phase = phases.of(move);
             if (phase == Phase.SUPERSEDED && read < MAX_READS) continue;
             // A rollback's own version is the last good one.
-            boolean isReleased = phase == Phase.RELEASED || move.attributes().containsKey(SignedTag.ROLLBACK);
+            boolean isReleased = phase == Phase.RELEASED || move.attributes().containsKey(MoveAttributes.ROLLBACK);
             boolean fallsBack = phase == Phase.HALTED && !isReleased;
             history.recordHalt(move, fallsBack);
             if (isReleased) history.recordReleased(move, move.version().number());

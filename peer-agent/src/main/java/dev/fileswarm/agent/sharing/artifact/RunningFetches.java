@@ -13,6 +13,7 @@ import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +32,7 @@ record RunningFetches(TrackerClient tracker, List<Subscriber> subscribers, List<
     /** The tracker's limit. A version with more holders does not depend on its publisher. */
     private static final int MAX_HOLDERS = 1_000;
 
-    private static final Set<String> UPDATING_STATES = Set.of("waiting", "downloading", "staged");
+    private static final Set<State> UPDATING_STATES = Set.of(State.WAITING, State.DOWNLOADING, State.STAGED);
 
     Optional<PeerName> fetcherOf(SignedVersion version) throws TrackerException {
         for (ActiveUpload upload : uploads) {

@@ -94,30 +94,53 @@ final class Signatures {
 
     byte[] payload(PeerName mirror, MirrorRecord record) {
         return payloads.ofMirrorRecord(
-                mirror, record.kind(), record.repository(), record.name(), record.value(), record.path(), record.discardedAt(), record.time());
+                mirror,
+                record.kind(),
+                record.repository(),
+                record.name(),
+                record.value(),
+                record.path(),
+                record.discardedAt(),
+                record.time());
     }
 
     byte[] payload(SignedVersion version) {
         return payloads.ofVersion(
-                version.owner(), version.name().value(), version.number(), version.tree(), version.body().toString(),
-                version.size(), version.files(), version.time(), version.message(), version.attributes());
+                version.owner(),
+                version.name().value(),
+                version.number(),
+                version.tree(),
+                version.body().toString(),
+                version.size(),
+                version.files(),
+                version.time(),
+                version.message(),
+                version.attributes());
     }
 
     byte[] payload(SignedTag tag) {
         SignedVersion version = tag.version();
         return payloads.ofTagMove(
-                version.owner(), version.name().value(), tag.name(), version.number(), version.tree(), tag.counter(), tag.attributes());
+                version.owner(),
+                version.name().value(),
+                tag.name(),
+                version.number(),
+                version.tree(),
+                tag.counter(),
+                tag.attributes());
     }
 
     byte[] payload(SignedWriters list) {
         List<Payloads.Writer> writers = list.writers().stream()
-                .map(one -> new Payloads.Writer(one.name().value(), one.key().toString(), one.lastNumber(), one.lastCounter()))
+                .map(one -> new Payloads.Writer(
+                        one.name().value(), one.key().toString(), one.lastNumber(), one.lastCounter()))
                 .toList();
         return payloads.ofWriters(list.owner(), list.name().value(), list.counter(), writers);
     }
 
     byte[] payload(SignedSuccession change) {
-        return payloads.ofSuccession(change.owner(), change.formerKey().toString(), change.newKey().toString(), change.digests());
+        return payloads.ofSuccession(
+                change.owner(), change.formerKey().toString(), change.newKey().toString(), change.digests());
     }
 
     private static String digest(SignedSuccession.Limit limit) {

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -205,7 +206,7 @@ final class VersionHistory {
     }
 
     private static @Nullable Long releasedAtStart(SignedTag move) {
-        if (!Strategy.presentIn(move.attributes()) || move.attributes().containsKey(SignedTag.ROLLBACK))
+        if (!Strategy.presentIn(move.attributes()) || move.attributes().containsKey(MoveAttributes.ROLLBACK))
             return move.version().number();
         return move.previous().map(Reference.Version::number).orElse(null);
     }

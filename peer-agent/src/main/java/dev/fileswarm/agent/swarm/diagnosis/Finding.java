@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.swarm.diagnosis;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.List;
 
 /** Something that bounds a download, or will. */

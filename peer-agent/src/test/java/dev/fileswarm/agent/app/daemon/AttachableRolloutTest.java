@@ -2,9 +2,9 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.protocol.TrackerFeature;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

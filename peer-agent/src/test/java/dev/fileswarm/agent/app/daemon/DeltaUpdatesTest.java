@@ -17,7 +17,7 @@ import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PeerShare;
 import dev.fileswarm.agent.service.PushRequest;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.service.RolloutRequest;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.Limits;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;

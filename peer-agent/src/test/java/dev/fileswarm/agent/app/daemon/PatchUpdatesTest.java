@@ -5,7 +5,6 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Seeds;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
@@ -18,8 +17,9 @@ import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.OfferRequest;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.protocol.rollout.State;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

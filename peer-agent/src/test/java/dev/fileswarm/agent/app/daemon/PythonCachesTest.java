@@ -7,7 +7,7 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ class PythonCachesTest extends SubscriberFixture {
         rollOut("one");
         compile(version(1), "ben");
         restartBen();
-        await(SubscriberProgress.State.LIVE, 1);
+        await(State.LIVE, 1);
 
         rollOut("two");
 

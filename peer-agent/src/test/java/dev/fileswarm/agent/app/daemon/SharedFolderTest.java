@@ -2,9 +2,9 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.tracker.FakeAssignments;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

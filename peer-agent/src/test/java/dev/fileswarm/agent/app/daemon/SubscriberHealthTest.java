@@ -2,14 +2,14 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.serving.Workload;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.protocol.TrackerFeature;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.Folders;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

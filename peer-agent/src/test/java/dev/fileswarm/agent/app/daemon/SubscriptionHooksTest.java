@@ -3,9 +3,9 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.cli.output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.service.AgentEvent;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;

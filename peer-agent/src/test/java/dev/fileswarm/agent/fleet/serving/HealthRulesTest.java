@@ -2,8 +2,8 @@ package dev.fileswarm.agent.fleet.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.time.HandSetClock;
+import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,13 +3,13 @@ package dev.fileswarm.agent.fleet.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.serving.Workload.Wait;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

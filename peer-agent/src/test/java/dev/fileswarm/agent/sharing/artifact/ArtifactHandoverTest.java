@@ -13,6 +13,8 @@ import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Outcome;
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
 import java.util.List;
@@ -83,6 +85,6 @@ class ArtifactHandoverTest {
     }
 
     private static TagHistory.Move move(long counter, long version) {
-        return new TagHistory.Move(counter, version, Map.of(), "", "good", false, null, "released", 1, 1, 0);
+        return new TagHistory.Move(counter, version, Map.of(), "", Outcome.GOOD, false, null, Phase.RELEASED, 1, 1, 0);
     }
 }

@@ -15,6 +15,9 @@ import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
+import dev.fileswarm.protocol.rollout.Outcome;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -73,9 +76,9 @@ class SuccessorTest {
 
     @Test
     void aRenewalSignsNothingThatOnlyTheTrackersHistoryClaims() throws IOException {
-        takeOver(Map.of(SignedTag.PREVIOUS, "7"));
+        takeOver(Map.of(MoveAttributes.PREVIOUS, "7"));
 
-        assertThat(current().attributes()).containsKey(SignedTag.RENEWAL).doesNotContainKey(SignedTag.PREVIOUS);
+        assertThat(current().attributes()).containsKey(SignedTag.RENEWAL).doesNotContainKey(MoveAttributes.PREVIOUS);
     }
 
     @Test
@@ -108,7 +111,7 @@ class SuccessorTest {
     private List<Reference> takeOver(Map<String, String> attributesInHistory) throws IOException {
         SignedTag tag = current();
         TagHistory history = new TagHistory(List.of(new TagHistory.Move(
-                tag.counter(), 1, attributesInHistory, "", "good", false, null, "released", 1, 1, 0)));
+                tag.counter(), 1, attributesInHistory, "", Outcome.GOOD, false, null, Phase.RELEASED, 1, 1, 0)));
         SuccessionClient.Artifact artifact = new SuccessionClient.Artifact(MODEL.name(), 1, tag.counter());
         ArtifactReview review = new ArtifactReview(
                 artifact, List.of(tag.version()), new TreeMap<>(Map.of("latest", history)), null, List.of());

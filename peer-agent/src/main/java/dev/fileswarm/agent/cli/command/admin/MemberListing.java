@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -12,6 +11,8 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.tracker.Invitation;
 import dev.fileswarm.agent.tracker.Machine;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.time.Duration;
@@ -110,7 +111,7 @@ final class MemberListing {
         if (health == null || health.is(Health.Status.HEALTHY)) return report.tag() + " " + report.state() + details;
         String trouble =
                 health.status() + " on v" + health.version() + (health.reason() == null ? "" : ": " + health.reason());
-        return report.tag() + " " + (report.state().equals("live") ? "" : report.state() + details + "; ") + trouble;
+        return report.tag() + " " + (report.state() == State.LIVE ? "" : report.state() + details + "; ") + trouble;
     }
 
     /** A ban outlives its member. */

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.text.Printable;
-import dev.fileswarm.agent.tracker.SubscriberReport;
+import dev.fileswarm.protocol.rollout.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ final class ReasonLines {
 
     /** A hook that has failed runs again for the former version. */
     private static Stream<List<String>> runs(String reason) {
-        return Stream.of(Printable.text(reason).split("\n(?=" + SubscriberReport.REVERT_MARKER + ")", 2))
+        return Stream.of(Printable.text(reason).split("\n(?=" + Report.REVERT_MARKER + ")", 2))
                 .map(run -> run.lines().filter(line -> !line.isBlank()).toList());
     }
 

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -10,11 +9,13 @@ import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.service.RolloutSnapshot.State;
-import dev.fileswarm.agent.tracker.Attachments;
+import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -69,7 +70,7 @@ final class RolloutDisplay {
                         .map(Subscriber::attachments)
                         .allMatch(attached -> attached != null && !attached.hasHook());
         if (rollout.noEligibleCanary()) once(output::warn, RolloutFailures.noCanaryAdvice(snapshot));
-        else if (rollout.phase().equals("canary")
+        else if (rollout.phase() == Phase.CANARY
                 && !needsNoCanary
                 && rollout.canaryGroup() != null
                 && snapshot.subscribers().stream().noneMatch(Subscriber::canary))
@@ -140,7 +141,7 @@ final class RolloutDisplay {
     /** Shows, outside stdout, where the artifact's other subscribers are. */
     void showOtherTags(List<Rollout> others) {
         for (Rollout other : others) {
-            String state = other.halted() || other.paused() ? other.phase() : other.status();
+            String state = (other.halted() || other.paused() ? other.phase() : other.status()).toString();
             Advice line = Advice.of(withTag(other) + " v" + other.version() + ": " + state + ", "
                             + other.counts().live() + " of " + other.subscribers() + " live; see: ")
                     .command("rollout status " + ShellWord.of(other.reference()));
@@ -174,7 +175,7 @@ final class RolloutDisplay {
             if (isNew(subscriber, line)) output.line(line);
         }
         boolean isSoaking = snapshot.rollout().soaking();
-        String phase = isSoaking ? "soaking" : snapshot.rollout().phase();
+        String phase = isSoaking ? "soaking" : snapshot.rollout().phase().toString();
         if (!phase.equals(printedSummary)) output.line(RolloutTable.headline(snapshot));
         printedSummary = phase;
         if (isSoaking) output.logProgress(RolloutTable.headline(snapshot));
@@ -201,16 +202,16 @@ final class RolloutDisplay {
 
     /** Progress counts in quarters, so that a log shows movement and stays short. */
     private static String line(Subscriber subscriber) {
-        State state = State.of(subscriber);
+        Standing state = Standing.of(subscriber);
         Long done = subscriber.bytesDone();
         Long total = subscriber.bytesTotal();
         Long received = subscriber.bytesReceived();
         StringBuilder line = new StringBuilder(subscriber.peer() + ": " + state);
-        if (state == State.DOWNLOADING && done != null && total != null && total > 0) {
+        if (state == Standing.DOWNLOADING && done != null && total != null && total > 0) {
             long quarters = Math.clamp((long) (4.0 * done / total), 0, 3);
             if (quarters > 0) line.append(", ").append(25 * quarters).append('%');
         }
-        if (state == State.LIVE && received != null)
+        if (state == Standing.LIVE && received != null)
             line.append(", ").append(Sizes.of(received)).append(" received");
         String reason = RolloutTable.reason(subscriber);
         if (!reason.isEmpty()) line.append(subscriber.canary() ? " " : ": ").append(reason);

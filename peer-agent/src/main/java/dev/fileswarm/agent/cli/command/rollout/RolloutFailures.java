@@ -8,7 +8,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.service.SourceProblem;
 import dev.fileswarm.agent.service.WaitLimit;
 import dev.fileswarm.agent.service.WatchResult;
@@ -53,7 +53,7 @@ final class RolloutFailures {
     static CommandFailure failed(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) {
         List<Subscriber> failed = snapshot.failures();
         Rollout rollout = snapshot.rollout();
-        String verb = snapshot.in(State.FAILED).isEmpty() ? "is unhealthy" : "failed";
+        String verb = snapshot.in(Standing.FAILED).isEmpty() ? "is unhealthy" : "failed";
         String outcome = (rollout.halted() ? " is halted: it " : " ") + verb + " on ";
         Advice rollBack = rollbackTarget == null
                 ? Advice.NONE
@@ -76,14 +76,14 @@ final class RolloutFailures {
     private static @Nullable String pastCause(RolloutSnapshot snapshot) {
         if (snapshot.rollout().lost() > 0)
             return snapshot.lossSentence() + "; the version may be the cause, as when it needs too much memory";
-        List<Subscriber> recovered = snapshot.in(State.LIVE).stream()
+        List<Subscriber> recovered = snapshot.in(Standing.LIVE).stream()
                 .filter(one -> one.health() != null && one.reason() != null)
                 .toList();
         return recovered.isEmpty() ? null : reasons(recovered);
     }
 
     private static CommandFailure stalled(RolloutSnapshot snapshot, SourceProblem problem) {
-        List<Subscriber> waiting = snapshot.in(State.WAITING);
+        List<Subscriber> waiting = snapshot.in(Standing.WAITING);
         return CommandFailure.failed(
                 problem.code(),
                 "the rollout of " + snapshot.subject() + " is stalled"
@@ -104,8 +104,8 @@ final class RolloutFailures {
                             .and("; to wait only for an archive or a download, use --wait-copies 1"));
         }
         RolloutSnapshot late = missing.isEmpty() ? snapshot : new RolloutSnapshot(snapshot.rollout(), missing);
-        String why = Stream.of(State.values())
-                .filter(state -> state != State.LIVE && !late.in(state).isEmpty())
+        String why = Stream.of(Standing.values())
+                .filter(state -> state != Standing.LIVE && !late.in(state).isEmpty())
                 .map(state -> state + ": " + RolloutSnapshot.names(late.in(state)))
                 .collect(Collectors.joining("; "));
         List<Subscriber> explained = late.subscribers().stream()

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.service.RolloutSnapshot.State;
-import dev.fileswarm.agent.tracker.Attachments;
+import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.protocol.rollout.Attachments;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +18,7 @@ final class RolloutJson {
     static Map<String, @Nullable Object> of(RolloutSnapshot snapshot) {
         Map<String, @Nullable Object> fields = of(snapshot.rollout());
         fields.put("subscribers", snapshot.subscribers().size());
-        for (State state : State.values())
+        for (Standing state : Standing.values())
             fields.put(state.toString(), snapshot.in(state).size());
         return fields;
     }

@@ -11,6 +11,9 @@ import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.TagHistory;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
+import dev.fileswarm.protocol.rollout.Outcome;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +35,7 @@ final class RolloutLists {
                     RolloutJson.of(rollout),
                     RolloutDisplay.withTag(rollout),
                     "v" + rollout.version(),
-                    rollout.subscribers() == 0 ? rollout.phase() : rollout.state(),
+                    rollout.subscribers() == 0 ? rollout.phase().toString() : rollout.state(),
                     live(
                             output,
                             rollout.counts().live(),
@@ -66,9 +69,9 @@ final class RolloutLists {
         for (TagHistory.Move move : history.moves()) {
             Map<String, String> attributes = move.attributes();
             String signer = attributes.getOrDefault("writer", owner.value());
-            String canaries = attributes.containsKey("canary-group")
-                    ? "@" + attributes.get("canary-group")
-                    : attributes.get("canary");
+            String canaries = attributes.containsKey(MoveAttributes.CANARY_GROUP)
+                    ? "@" + attributes.get(MoveAttributes.CANARY_GROUP)
+                    : attributes.get(MoveAttributes.CANARY);
             boolean isRollback = history.isRollback(move);
             boolean isRolledBack = history.isRolledBack(move);
             table.add(
@@ -81,10 +84,10 @@ final class RolloutLists {
                     time(move.startedAt()),
                     strategy(
                             isRollback,
-                            attributes.containsKey("together"),
+                            attributes.containsKey(MoveAttributes.TOGETHER),
                             canaries,
-                            attributes.containsKey("pause"),
-                            attributes.get("batch"),
+                            attributes.containsKey(MoveAttributes.PAUSE),
+                            attributes.get(MoveAttributes.BATCH),
                             move.soakSeconds()));
         }
         table.print("no moves");
@@ -133,11 +136,11 @@ final class RolloutLists {
     }
 
     private static String outcome(TagHistory.Move move, boolean isCurrent, boolean isRolledBack) {
-        if (isRolledBack && move.outcome().equals("good")) return "rolled-back";
-        if ("halted".equals(move.phase())) return "halted";
-        if (!move.outcome().equals("unfinished")) return move.outcome();
+        if (isRolledBack && move.outcome() == Outcome.GOOD) return "rolled-back";
+        if (move.phase() == Phase.HALTED) return "halted";
+        if (move.outcome() != Outcome.UNFINISHED) return move.outcome().toString();
         if (!isCurrent) return "superseded";
-        return "paused".equals(move.phase()) ? "paused" : "running";
+        return move.phase() == Phase.PAUSED ? "paused" : "running";
     }
 
     private static String strategy(

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -72,7 +73,7 @@ public final class RolloutOptions {
     private long soakSeconds() {
         if (soak == null) return 0;
         Duration time = Times.parse("--soak", soak);
-        if (time.toSeconds() < 1 || time.compareTo(Strategy.MAX_SOAK) > 0)
+        if (time.toSeconds() < 1 || time.compareTo(MoveAttributes.MAX_SOAK) > 0)
             throw CommandFailure.usage("invalid duration \"" + soak + "\" for --soak", "use 1s to 30d, such as 10m");
         return Math.ceilDiv(time.toMillis(), 1_000);
     }

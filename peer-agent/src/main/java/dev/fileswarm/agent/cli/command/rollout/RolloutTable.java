@@ -1,17 +1,17 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.base.model.Health;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.TextWidth;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -30,7 +30,7 @@ final class RolloutTable {
     private static final Column PEER =
             new Column("PEER", subscriber -> subscriber.peer().value());
     private static final Column STATE =
-            new Column("STATE", subscriber -> State.of(subscriber).toString());
+            new Column("STATE", subscriber -> Standing.of(subscriber).toString());
     private static final Column VERSION =
             new Column("VERSION", subscriber -> subscriber.liveVersion() == null ? "" : "v" + subscriber.liveVersion());
 
@@ -81,14 +81,14 @@ final class RolloutTable {
     static String headline(RolloutSnapshot snapshot) {
         Rollout rollout = snapshot.rollout();
         String phase = switch (rollout.phase()) {
-            case "staging" -> "staging everywhere";
-            case "canary" -> canaryPhase(rollout);
-            case "rolling" -> "in batches of " + rollout.batch();
-            default -> rollout.phase();
+            case STAGING -> "staging everywhere";
+            case CANARY -> canaryPhase(rollout);
+            case ROLLING -> "in batches of " + rollout.batch();
+            case PAUSED, RELEASED, HALTED -> rollout.phase().toString();
         };
         String live = snapshot.subscribers().isEmpty()
                 ? "no subscribers"
-                : snapshot.in(State.LIVE).size() + " of "
+                : snapshot.in(Standing.LIVE).size() + " of "
                         + snapshot.subscribers().size() + " live";
         return snapshot.subject() + ": " + phase + ", " + live;
     }
@@ -117,14 +117,14 @@ final class RolloutTable {
             List<String> cells = columns.stream()
                     .map(column -> column.cell().apply(subscriber))
                     .toList();
-            lines.add(style(State.of(subscriber)).of(row(cells, widths)));
+            lines.add(style(Standing.of(subscriber)).of(row(cells, widths)));
         }
         int hidden = snapshot.subscribers().size() - shown.size();
         if (hidden > 0) lines.add(Style.FAINT.of("and " + hidden + " more"));
         return lines;
     }
 
-    private static Style style(State state) {
+    private static Style style(Standing state) {
         return switch (state) {
             case FAILED, UNHEALTHY -> Style.ERROR;
             case OFFLINE -> Style.WARNING;
@@ -153,13 +153,13 @@ final class RolloutTable {
     private static String progress(Subscriber subscriber) {
         Long done = subscriber.bytesDone();
         Long total = subscriber.bytesTotal();
-        if (State.of(subscriber) != State.DOWNLOADING || done == null || total == null || total <= 0) return "";
+        if (Standing.of(subscriber) != Standing.DOWNLOADING || done == null || total == null || total <= 0) return "";
         return Math.clamp((long) (100.0 * done / total), 0, 100) + "%";
     }
 
     private static String speed(Subscriber subscriber) {
         Long bytesPerSecond = subscriber.bytesPerSecond();
-        return State.of(subscriber) != State.DOWNLOADING || bytesPerSecond == null
+        return Standing.of(subscriber) != Standing.DOWNLOADING || bytesPerSecond == null
                 ? ""
                 : Count.rate((double) bytesPerSecond);
     }
@@ -172,11 +172,11 @@ final class RolloutTable {
     /** The last line alone would not show that a machine in another state is unhealthy as well. */
     private static String shortReason(Subscriber subscriber) {
         Health health = subscriber.health();
-        State state = State.of(subscriber);
+        Standing state = Standing.of(subscriber);
         boolean needsFirstLine = health != null
                 && health.is(Health.Status.UNHEALTHY)
-                && state != State.UNHEALTHY
-                && state != State.FAILED;
+                && state != Standing.UNHEALTHY
+                && state != Standing.FAILED;
         return needsFirstLine ? reason(subscriber) : reason(subscriber, ReasonLines::last);
     }
 

@@ -155,7 +155,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
     public void live(RolloutSnapshot snapshot) {
         finishTable();
         output.done(snapshot.liveSentence());
-        List<Subscriber> offline = snapshot.in(RolloutSnapshot.State.OFFLINE);
+        List<Subscriber> offline = snapshot.in(RolloutSnapshot.Standing.OFFLINE);
         if (!offline.isEmpty())
             output.warn("offline, and to be updated on their return: " + RolloutSnapshot.names(offline));
         if (!snapshot.rollout().complete() && !snapshot.rollout().paused())

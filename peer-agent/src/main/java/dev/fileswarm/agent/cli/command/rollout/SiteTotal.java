@@ -4,7 +4,7 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.service.RolloutSnapshot.State;
+import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.tracker.Subscriber;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public record SiteTotal(String site, int subscribers, long live, long bytesImpor
         return new SiteTotal(
                 site,
                 all.size(),
-                all.stream().filter(one -> State.of(one) == State.LIVE).count(),
+                all.stream().filter(one -> Standing.of(one) == Standing.LIVE).count(),
                 all.stream()
                         .mapToLong(one -> Objects.requireNonNullElse(one.bytesImported(), 0L))
                         .sum(),

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
-import dev.fileswarm.agent.base.model.Health;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
@@ -9,11 +7,13 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.SubscriberProgress;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.WaitLimit;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.State;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

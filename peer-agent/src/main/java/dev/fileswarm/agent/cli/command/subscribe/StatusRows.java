@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -9,6 +8,8 @@ import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,9 +106,8 @@ final class StatusRows {
     static String state(SubscriptionStatus status) {
         SubscriberProgress progress = status.progress();
         Health.Status health = status.health().map(Health::status).orElse(Health.Status.HEALTHY);
-        if (progress.state() == SubscriberProgress.State.LIVE && health != Health.Status.HEALTHY)
-            return health.toString();
-        boolean hasShare = progress.state() == SubscriberProgress.State.DOWNLOADING && progress.bytesTotal() > 0;
+        if (progress.state() == State.LIVE && health != Health.Status.HEALTHY) return health.toString();
+        boolean hasShare = progress.state() == State.DOWNLOADING && progress.bytesTotal() > 0;
         return progress.state() + (hasShare ? " " + 100 * progress.bytesDone() / progress.bytesTotal() + "%" : "");
     }
 }

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.attach.channel;
 
-import dev.fileswarm.agent.base.model.Health;
+import dev.fileswarm.protocol.rollout.Health;
 import java.net.ProtocolException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.fleet.attach.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.base.time.Supervisor;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.fleet.attach.channel.MessageChannel;
+import dev.fileswarm.protocol.rollout.Health;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;

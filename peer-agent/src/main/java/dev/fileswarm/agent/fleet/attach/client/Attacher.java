@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.attach.client;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.serving.Workload;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.fleet.attach.server;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

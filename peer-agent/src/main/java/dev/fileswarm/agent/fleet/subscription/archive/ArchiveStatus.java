@@ -6,11 +6,11 @@ import dev.fileswarm.agent.fleet.subscription.folder.Reasons;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.fleet.subscription.worker.WorkerStatus;
 import dev.fileswarm.agent.service.SubscriberProgress;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -155,7 +155,7 @@ final class ArchiveStatus {
                     String reason = entry.getValue().reason();
                     return new Archive.Version(
                             entry.getKey(),
-                            entry.getValue().state().toString(),
+                            entry.getValue().state(),
                             attemptOf(entry.getKey()).orElse(0),
                             reason == null ? null : Reasons.forTracker(reason, Archive.MAX_REASON_LENGTH));
                 })

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.archive;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Backoff;
 import dev.fileswarm.agent.fleet.subscription.folder.KeptVersions;
@@ -14,7 +13,6 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.SubscriberProgress;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.sharing.bucket.BucketArchive;
 import dev.fileswarm.agent.sharing.bucket.Transit;
@@ -24,6 +22,8 @@ import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.State;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,11 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.Status;
 import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.protocol.rollout.State;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -109,9 +110,8 @@ public final class Activity {
     public void showDownload(SubscriberProgress next) {
         if (isRestoring) return;
         download = next;
-        progressListener.accept(new Status(
-                next.state() == SubscriberProgress.State.WAITING ? Cause.STALLED : Cause.DOWNLOADING,
-                next.explanation()));
+        progressListener.accept(
+                new Status(next.state() == State.WAITING ? Cause.STALLED : Cause.DOWNLOADING, next.explanation()));
     }
 
     public void clearDownload() {

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.service.StepMeter;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

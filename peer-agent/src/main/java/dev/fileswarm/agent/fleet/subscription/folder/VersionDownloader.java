@@ -7,7 +7,7 @@ import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.StepMeter;
 import dev.fileswarm.agent.service.SubscriberProgress;
-import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.follow;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.serving.Workload;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
@@ -23,6 +22,7 @@ import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.service.SubscriberProgress.State;
+import dev.fileswarm.protocol.rollout.State;
 
 /** Why a subscriber is in the state that it reports. */
 public enum Cause {

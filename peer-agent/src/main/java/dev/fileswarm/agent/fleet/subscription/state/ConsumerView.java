@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.protocol.rollout.Health;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

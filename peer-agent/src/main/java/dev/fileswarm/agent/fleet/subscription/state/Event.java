@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.protocol.rollout.Health;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link SubscriberMachine} hears. */

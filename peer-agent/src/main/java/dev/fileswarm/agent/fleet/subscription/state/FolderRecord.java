@@ -3,7 +3,7 @@ package dev.fileswarm.agent.fleet.subscription.state;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.EarlierWording;
-import dev.fileswarm.agent.tracker.SubscriberReport;
+import dev.fileswarm.protocol.rollout.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -139,7 +139,7 @@ public record FolderRecord(
         }
 
         Failure withFailedRevert(String problem) {
-            return withReason(reason + ";\n" + SubscriberReport.REVERT_MARKER + ", " + problem);
+            return withReason(reason + ";\n" + Report.REVERT_MARKER + ", " + problem);
         }
 
         Failure withReason(String text) {
@@ -275,7 +275,7 @@ public record FolderRecord(
     /** Earlier releases had one verdict for all agents, and recorded a failed revert only in the text of the reason. */
     private FolderRecord migrated(Setup setup) {
         if (agents != null) return this;
-        boolean hasFailedRevert = failure != null && failure.reason().contains("\n" + SubscriberReport.REVERT_MARKER);
+        boolean hasFailedRevert = failure != null && failure.reason().contains("\n" + Report.REVERT_MARKER);
         return withAgents(known -> known.withVerdict(setup, live, pending == null && !hasFailedRevert));
     }
 

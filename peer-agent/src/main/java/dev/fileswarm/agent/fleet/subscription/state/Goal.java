@@ -4,6 +4,8 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SignedTag;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,7 @@ public record Goal(
         long counter,
         int attempt,
         boolean maySwitch,
-        String phase,
+        Phase phase,
         Map<String, String> attributes,
         @Nullable ArtifactVersion fallback) {
 
@@ -42,25 +44,26 @@ public record Goal(
 
     /** A version that the user has chosen. Each version is a try of its own. */
     public static Goal pinned(ArtifactVersion version) {
-        return new Goal(version, version.number(), PINNED_ATTEMPT, /* maySwitch= */ true, "released", Map.of(), null);
+        return new Goal(
+                version, version.number(), PINNED_ATTEMPT, /* maySwitch= */ true, Phase.RELEASED, Map.of(), null);
     }
 
     boolean isHalted() {
-        return phase.equals("halted");
+        return phase == Phase.HALTED;
     }
 
     /** Whether the rollout stands still until a person acts. */
     public boolean isHeld() {
-        return isHalted() || phase.equals("paused");
+        return isHalted() || phase == Phase.PAUSED;
     }
 
     boolean isCanary() {
-        return maySwitch && phase.equals("canary");
+        return maySwitch && phase == Phase.CANARY;
     }
 
     /** Whether only canaries have switched so far. */
     boolean isAtCanaries() {
-        return phase.equals("canary") || phase.equals("paused");
+        return phase == Phase.CANARY || phase == Phase.PAUSED;
     }
 
     /** Whether the rollout is not released, and this is its last good version. */
@@ -79,7 +82,7 @@ public record Goal(
     }
 
     boolean isReleased() {
-        return phase.equals("released");
+        return phase == Phase.RELEASED;
     }
 
     /** The tag's last good version before this move. */
@@ -94,12 +97,12 @@ public record Goal(
     }
 
     boolean isInBatches() {
-        return attributes.containsKey("batch");
+        return attributes.containsKey(MoveAttributes.BATCH);
     }
 
     /** Before 0.5.0, only a rollback with a strategy is marked. */
     boolean isRollback() {
-        return attributes.containsKey(SignedTag.ROLLBACK);
+        return attributes.containsKey(MoveAttributes.ROLLBACK);
     }
 
     /** Whether this pins another version than that of a switch, or is a later move that goes back from it. */

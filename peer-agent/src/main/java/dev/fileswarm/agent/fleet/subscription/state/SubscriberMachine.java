@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Failure;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Switch;
 import dev.fileswarm.agent.fleet.subscription.state.Target.Purpose;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Failure;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -60,7 +60,7 @@ public record SubscriberState(
     public @Nullable Long readyVersion() {
         Long ready = thisTry.ready();
         if (goal == null || ready == null || !isConfirmed(ready)) return null;
-        return !goal.maySwitch() || status().cause().state() == SubscriberProgress.State.FAILED ? ready : null;
+        return !goal.maySwitch() || status().cause().state() == State.FAILED ? ready : null;
     }
 
     /** Whether this subscriber's hooks have succeeded for a version, and none has failed or begun since. */

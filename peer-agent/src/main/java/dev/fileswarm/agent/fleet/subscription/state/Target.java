@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.subscription.state;
 
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ public record Target(ArtifactVersion version, Purpose purpose, Goal goal) {
         boolean wasReleased = goal.isReleased()
                 || goal.fallsBackTo(number())
                 || history.moves().stream()
-                        .anyMatch(move -> move.counter() == goal.counter() && "released".equals(move.phase()));
+                        .anyMatch(move -> move.counter() == goal.counter() && move.phase() == Phase.RELEASED);
         return wasReleased
                 && history.moves().stream()
                         .filter(move -> move.counter() > goal.counter())

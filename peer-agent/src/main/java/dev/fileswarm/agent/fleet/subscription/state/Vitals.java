@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.base.model.Health;
+import dev.fileswarm.protocol.rollout.Health;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.tracker.SubscriberReport;
+import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.Report;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ record Wording(Setup setup) {
 
     Advice reverted(long version, @Nullable String problem) {
         return Advice.of(current() + " is back at v" + version
-                + (problem == null ? "" : "; " + SubscriberReport.REVERT_MARKER + ", " + problem));
+                + (problem == null ? "" : "; " + Report.REVERT_MARKER + ", " + problem));
     }
 
     Advice parked(long version) {

@@ -1,7 +1,7 @@
 /**
  * Decides what a subscriber does. {@link dev.fileswarm.agent.fleet.subscription.state.SubscriberMachine} has all transitions.
  *
- * <p>Pure: it has no clock, thread or I/O, so the tracker's tests run it in their simulation of rollouts.
+ * <p>Pure: it has no clock, thread or I/O, so the simulation of rollouts can run it.
  */
 @NullMarked
 package dev.fileswarm.agent.fleet.subscription.state;

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription.worker;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,6 @@ public record WorkerStatus(
         SubscriptionStatus.@Nullable Serving serving) {
 
     public boolean hasFailed() {
-        return progress != null && progress.state() == SubscriberProgress.State.FAILED;
+        return progress != null && progress.state() == State.FAILED;
     }
 }

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.job;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.peer.transfer.DownLine;
@@ -23,6 +22,7 @@ import dev.fileswarm.agent.swarm.diagnosis.Line;
 import dev.fileswarm.agent.swarm.diagnosis.ProcessorLoad;
 import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

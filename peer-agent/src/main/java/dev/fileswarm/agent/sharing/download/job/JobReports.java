@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.job;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.sharing.download.targets.FetchReporter;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.swarm.diagnosis.Line;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements;
 import dev.fileswarm.agent.swarm.diagnosis.ProcessorLoad;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

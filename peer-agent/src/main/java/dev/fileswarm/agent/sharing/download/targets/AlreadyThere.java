@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileChangingException;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.FetchReport;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

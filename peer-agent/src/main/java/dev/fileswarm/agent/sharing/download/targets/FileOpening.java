@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

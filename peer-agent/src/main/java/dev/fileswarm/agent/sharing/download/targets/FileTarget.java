@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.Permissions;
@@ -18,6 +17,7 @@ import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.Optional;

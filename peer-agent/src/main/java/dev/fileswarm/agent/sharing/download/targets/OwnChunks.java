@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -15,6 +14,7 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.PlainFiles;
@@ -21,6 +20,7 @@ import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;

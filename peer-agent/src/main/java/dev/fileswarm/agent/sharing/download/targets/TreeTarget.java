@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.model.StepProgress;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -36,6 +35,7 @@ import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
 import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;

@@ -7,11 +7,14 @@ import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.tracker.Attachments;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.RolloutStatus;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,7 +39,7 @@ class RolloutDisplayTest {
             false,
             null,
             false,
-            "released",
+            Phase.RELEASED,
             false,
             0,
             Instant.EPOCH,
@@ -48,7 +51,7 @@ class RolloutDisplayTest {
             0,
             List.of(),
             2,
-            "running",
+            RolloutStatus.RUNNING,
             null,
             null,
             false,
@@ -100,7 +103,7 @@ class RolloutDisplayTest {
                 Output.of(new CommandLineRunner(Path.of("")).surroundings(out, err), new GlobalOptions(), () -> 0);
         Subscriber canary = new Subscriber(
                 new PeerName("ben"),
-                "offline",
+                State.OFFLINE,
                 false,
                 true,
                 true,
@@ -131,7 +134,7 @@ class RolloutDisplayTest {
     private Subscriber downloading(String name, long bytesPerSecond, Attachments attachments) {
         return new Subscriber(
                 new PeerName(name),
-                "downloading",
+                State.DOWNLOADING,
                 true,
                 true,
                 false,

@@ -2,11 +2,11 @@ package dev.fileswarm.agent.fleet.attach.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.fleet.attach.channel.MessageChannel;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Health;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.fleet.attach.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Single transitions. The tracker's {@code RolloutSimulationTest} runs whole rollouts. */
+/** Single transitions. {@code RolloutSimulationTest} runs whole rollouts. */
 class SubscriberMachineTest {
 
     private static final Subscription PLAIN = Subscription.of("anna/app", "/srv/app");
@@ -25,7 +26,7 @@ class SubscriberMachineTest {
 
     @Test
     void a_restoration_counts_as_waiting_only_after_an_attempt_has_failed() {
-        start(PLAIN, goal(1, "released"));
+        start(PLAIN, goal(1, Phase.RELEASED));
         Event restoring = new Event.Progressed(Status.of(Cause.RESTORING, "v1 lacks a file"));
 
         hear(restoring);
@@ -39,10 +40,10 @@ class SubscriberMachineTest {
 
     @Test
     void an_update_asks_for_an_immediate_report_only_when_it_ends() {
-        start(PLAIN, goal(1, "released"));
+        start(PLAIN, goal(1, Phase.RELEASED));
         reports = 0;
 
-        hear(new Event.Assigned(goal(2, "released")), new Event.Cancelled());
+        hear(new Event.Assigned(goal(2, Phase.RELEASED)), new Event.Cancelled());
         open();
         hear(new Event.Progressed(Status.of(Cause.DOWNLOADING)), new Event.Examined(null), new Event.Done());
         hear(new Event.HooksEnded(null, false), new Event.Done());
@@ -61,7 +62,7 @@ class SubscriberMachineTest {
     void a_canary_withdraws_only_before_its_switch_and_a_returning_hook_does_not_undo_that(boolean hasBegun) {
         Event hooked = new Event.ConsumersChanged(
                 new ConsumerView(List.of(new Attachment("web", 1L, true, false)), null, null));
-        start(PLAIN.asAttachable(), goal(2, "canary"));
+        start(PLAIN.asAttachable(), goal(2, Phase.CANARY));
         hear(hooked, new Event.Examined(null));
         if (hasBegun) hear(new Event.Done());
 
@@ -74,10 +75,10 @@ class SubscriberMachineTest {
 
     @Test
     void a_pin_ends_the_hook_of_another_version() {
-        start(PLAIN, goal(9, "released"));
+        start(PLAIN, goal(9, Phase.RELEASED));
         hear(new Event.Examined(null), new Event.Done());
 
-        hear(new Event.Assigned(Goal.pinned(goal(7, "released").version())));
+        hear(new Event.Assigned(Goal.pinned(goal(7, Phase.RELEASED).version())));
 
         assertThat(SubscriberMachine.isObsolete(state)).isTrue();
     }
@@ -85,7 +86,13 @@ class SubscriberMachineTest {
     @Test
     void a_new_machine_takes_the_target_of_a_halted_rollback() {
         Goal halted = new Goal(
-                goal(1, "halted").version(), 3, 0, false, "halted", Map.of("rollback", "true", "previous", "2"), null);
+                goal(1, Phase.HALTED).version(),
+                3,
+                0,
+                false,
+                Phase.HALTED,
+                Map.of("rollback", "true", "previous", "2"),
+                null);
         assertThat(halted.neededFallback(true)).contains(1L);
         assertThat(halted.neededFallback(false)).isEmpty();
 
@@ -122,18 +129,24 @@ class SubscriberMachineTest {
 
     @Test
     void a_result_of_another_step_is_refused() {
-        start(PLAIN, goal(1, "released"));
+        start(PLAIN, goal(1, Phase.RELEASED));
 
         assertThatIllegalStateException().isThrownBy(() -> hear(new Event.HooksEnded(null, true)));
     }
 
     /** Goes live with v2, and stops in the hook of a rollback to v1. */
     private void beginRollback(Subscription subscription) {
-        start(subscription, goal(2, "released"));
+        start(subscription, goal(2, Phase.RELEASED));
         hear(new Event.Examined(null), new Event.Done(), new Event.HooksEnded(null, true), new Event.Done());
         hear(
                 new Event.Assigned(new Goal(
-                        goal(1, "released").version(), 3, 0, true, "released", Map.of("rollback", "true"), null)),
+                        goal(1, Phase.RELEASED).version(),
+                        3,
+                        0,
+                        true,
+                        Phase.RELEASED,
+                        Map.of("rollback", "true"),
+                        null)),
                 new Event.Cancelled());
         open();
         hear(new Event.Examined(null), new Event.Done());
@@ -183,7 +196,7 @@ class SubscriberMachineTest {
                 record.versions().stream().map(FolderRecord.Version::number).collect(Collectors.toSet()));
     }
 
-    private static Goal goal(long number, String phase) {
+    private static Goal goal(long number, Phase phase) {
         ArtifactVersion version =
                 new ArtifactVersion("anna", "app", number, "tree", "body", 3, 1, Instant.EPOCH, "", Map.of(), null);
         return new Goal(version, number, 0, true, phase, Map.of(), null);

@@ -1,30 +1,34 @@
-package dev.fileswarm.tracker.rollout;
+package dev.fileswarm.protocol.rollout;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
 
-/** Which subscribers may switch to a rollout's version. {@link RolloutState} has the transitions. */
-enum Phase {
+/** Which subscribers may switch to a rollout's version. The tracker's {@code RolloutState} has the transitions. */
+public enum Phase {
     /** None, until every online subscriber has staged the version. */
-    @JsonProperty("staging")
+    @JsonEnumDefaultValue
     STAGING,
     /** Only the canaries. */
-    @JsonProperty("canary")
     CANARY,
     /** Only the canaries, which are live, until a promotion. */
-    @JsonProperty("paused")
     PAUSED,
     /** Those that have a place in the batch. */
-    @JsonProperty("rolling")
     ROLLING,
     /** All, except that subscribers that missed the batches still need a place in one. */
-    @JsonProperty("released")
     RELEASED,
     /** None, until a retry or the next move. */
-    @JsonProperty("halted")
     HALTED;
 
     /** Whether reports and presence can end this phase. */
-    boolean isGated() {
+    public boolean isGated() {
         return this != RELEASED && this != HALTED;
+    }
+
+    /** The spelling in JSON, metrics and tables. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;

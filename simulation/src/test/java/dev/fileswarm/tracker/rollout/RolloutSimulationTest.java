@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.Step;
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.rollout.FaultyFleet.Occurrence;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -207,7 +209,7 @@ final class FaultyFleet {
                 agent.writtenOff |= !agent.online && former.batch().finishing().contains(agent.name));
         for (Participant one : known) {
             checkCanary(one, former, state);
-            if (!one.is(SubscriberState.LIVE) && state.maySwitch(one.name()) && !former.maySwitch(one.name()))
+            if (!one.is(State.LIVE) && state.maySwitch(one.name()) && !former.maySwitch(one.name()))
                 checkAdmission(one, known, former, state);
         }
     }
@@ -231,8 +233,7 @@ final class FaultyFleet {
         // After the release, the failure of a pod that has replaced a live one stops no other machine.
         Predicate<Participant> counts =
                 Participant.among(state.batch().deferred()).or(_ -> state.phase() != Phase.RELEASED);
-        tracker.require(
-                known.stream().filter(counts).noneMatch(one -> one.is(SubscriberState.FAILED)), "no failure is passed");
+        tracker.require(known.stream().filter(counts).noneMatch(one -> one.is(State.FAILED)), "no failure is passed");
         if (state.canaries().contains(admitted.name())) {
             tracker.require(admitted.inCanaryGroup() == hasGroup, "the canaries are from the group");
         } else if (!skippedCanaries) {

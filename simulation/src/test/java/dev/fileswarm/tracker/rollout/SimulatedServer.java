@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.rollout;
 
-import dev.fileswarm.agent.base.model.Health;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.protocol.rollout.Health;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.TagHistory;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagMove;
 import dev.fileswarm.tracker.artifact.TestTags;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,10 +101,10 @@ final class SimulatedTracker {
                         one.move().number(),
                         one.move().attributes(),
                         "",
-                        nameOf(one.outcome()),
+                        one.outcome(),
                         false,
                         null,
-                        nameOf(one.phase()),
+                        one.phase(),
                         one.subscribers(),
                         one.live(),
                         one.failed()))
@@ -117,7 +117,7 @@ final class SimulatedTracker {
                 counter(),
                 state().attempt(),
                 state().maySwitch(name),
-                nameOf(state().phaseFor(name)),
+                state().phaseFor(name),
                 tag.move().attributes(),
                 null);
         return goal.neededFallback(lacksVersion)
@@ -200,9 +200,5 @@ final class SimulatedTracker {
 
     private static ArtifactVersion versionOf(long number) {
         return new ArtifactVersion("anna", "model", number, "tree", "body", 1, 1, Instant.EPOCH, "", Map.of(), null);
-    }
-
-    private static String nameOf(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 }

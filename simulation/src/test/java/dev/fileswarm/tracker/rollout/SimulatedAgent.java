@@ -16,6 +16,9 @@ import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.Report;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -164,10 +167,12 @@ final class SimulatedAgent {
                 ? new Attachments(0, List.of(), state.hasHook(), state.isJudged(linked), state.hasWithdrawn())
                 : null;
         lastReport = new Report(
+                "",
+                "",
+                "",
                 state.goal().counter(),
                 state.goal().attempt(),
-                dev.fileswarm.tracker.rollout.SubscriberState.parse(
-                        cause.state().name()),
+                cause.state(),
                 linked,
                 null,
                 null,
@@ -181,9 +186,7 @@ final class SimulatedAgent {
                 attachments,
                 cause.isBlocking(),
                 linked != null && state.isConfirmed(linked),
-                Optional.ofNullable(state.health())
-                        .map(health -> new Health(health.status().toString(), health.version(), health.reason()))
-                        .orElse(null));
+                state.health());
     }
 
     /** Spends one tick on the next action. If {@code fails} is set, a download or a hook that ends in this tick fails. */
@@ -304,7 +307,7 @@ final class SimulatedAgent {
 
     /** The machine leaves a version whose switch had succeeded. It can only go by the phase that it has heard of. */
     private void checkRetreat(Goal goal) {
-        require(!goal.phase().equals("released"), "after the release, health changes no version");
+        require(goal.phase() != Phase.RELEASED, "after the release, health changes no version");
         require(!goal.attributes().containsKey("rollback"), "health undoes no rollback");
         require(canaryAtCounter == goal.counter(), "only a canary goes back by itself");
         seen.add(ServingFleet.Occurrence.CANARY_WENT_BACK);

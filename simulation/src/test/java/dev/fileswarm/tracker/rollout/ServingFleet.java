@@ -1,6 +1,9 @@
 package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.protocol.rollout.Phase;
+import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -254,7 +257,7 @@ final class ServingFleet {
         Report report = agent.lastReport();
         return agent.online
                 && report.counter() == tracker.counter()
-                && report.state() == SubscriberState.LIVE
+                && report.state() == State.LIVE
                 && report.isUnhealthy();
     }
 
