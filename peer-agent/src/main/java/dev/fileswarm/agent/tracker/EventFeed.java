@@ -2,7 +2,9 @@ package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,11 +17,11 @@ import org.slf4j.LoggerFactory;
  * the last event that came. Runs on one virtual thread of its own, from {@link #start} to {@link #close}; it begins with the
  * first {@link #wake}, when there is a token.
  */
-public final class EventFeed implements AutoCloseable {
+public final class EventFeed implements PresenceListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EventFeed.class);
 
     private final TrackerClient tracker;
-    private final FeedListener listener;
+    private final List<FeedListener> listeners = new CopyOnWriteArrayList<>();
     private final FeedPauses pauses;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -35,18 +37,32 @@ public final class EventFeed implements AutoCloseable {
     private volatile boolean isClosed;
     private String cursor; // the thread's
 
-    private EventFeed(TrackerClient tracker, FeedListener listener) {
+    private EventFeed(TrackerClient tracker) {
         this.tracker = tracker;
-        this.listener = listener;
         this.pauses =
                 new FeedPauses(RandomGenerator.getDefault(), tracker.events().addressCount());
         this.thread = Supervisor.unstarted("tracker-events", this::run);
     }
 
-    public static EventFeed start(TrackerClient tracker, FeedListener listener) {
-        EventFeed feed = new EventFeed(tracker, listener);
+    public static EventFeed start(TrackerClient tracker) {
+        EventFeed feed = new EventFeed(tracker);
         feed.thread.start();
         return feed;
+    }
+
+    /** Adds a listener for all later events. Listeners are called in the order of adding, also after one has failed. */
+    public void listen(FeedListener listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public void settled() {
+        wake();
+    }
+
+    @Override
+    public void back() {
+        wake();
     }
 
     /** There is a token, or the tracker is back: the stream is opened now, where it is not open. */
@@ -176,7 +192,7 @@ public final class EventFeed implements AutoCloseable {
             watches.changed(rollout.owner(), rollout.name());
             checkWatched();
         }
-        Supervisor.runOnce(() -> listener.on(event));
+        for (FeedListener listener : listeners) Supervisor.runOnce(() -> listener.on(event));
     }
 
     private void pause(long millis) throws InterruptedException {

@@ -58,6 +58,23 @@ class EventFeedTest {
     }
 
     @Test
+    void every_listener_hears_an_event_even_if_an_earlier_one_fails() throws Exception {
+        begin();
+        assertThat(next()).isInstanceOf(FeedEvent.Opened.class);
+        BlockingQueue<FeedEvent> heardLast = new LinkedBlockingQueue<>();
+        feed.listen(_ -> {
+            throw new IllegalStateException("a listener's bug");
+        });
+        feed.listen(heardLast::add);
+
+        fake.emitOnline("bob");
+
+        assertThat(heardLast.poll(20, TimeUnit.SECONDS))
+                .isInstanceOf(FeedEvent.PeerOnline.class)
+                .isEqualTo(next());
+    }
+
+    @Test
     void a_broken_stream_is_resumed_after_the_last_event_that_came() throws Exception {
         begin();
         next();
@@ -169,7 +186,8 @@ class EventFeedTest {
         SignOn signOn = new SignOn(client, signer, null);
         client.useToken(signOn.register(new PeerName("anna"), SignOn.ListenPorts.NONE, null)
                 .token());
-        feed = EventFeed.start(client, heard::add);
+        feed = EventFeed.start(client);
+        feed.listen(heard::add);
         feed.wake();
     }
 

@@ -64,7 +64,8 @@ class FailingLoopsTest {
         client.useToken(new SignOn(client, TestSigner.fresh(), null)
                 .register(ALICE, SignOn.ListenPorts.NONE, null)
                 .token());
-        try (EventFeed feed = EventFeed.start(client, _ -> failOnce())) {
+        try (EventFeed feed = EventFeed.start(client)) {
+            feed.listen(_ -> failOnce());
             feed.wake();
             Await.until(() -> calls.get() > 0);
             tracker.emitOnline("bob");

@@ -64,6 +64,7 @@ import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
+import dev.fileswarm.agent.tracker.EventFeed;
 import dev.fileswarm.agent.tracker.Presence;
 import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.PresenceListeners;
@@ -112,6 +113,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final LeftOffers leftOffers;
     private final JobManager jobs;
     private final People people;
+    private final EventFeed feed;
     private final BanList bans;
     private final Grants grants;
     private final Monitor monitor;
@@ -133,6 +135,7 @@ public final class Agent implements AgentService, AutoCloseable {
             Catalogue catalogue = opened.add(Catalogue.open(settings.storeFolder()));
             ChatPins pins = new ChatPins(knownPeers, trackerId, told);
             this.people = opened.add(new People(settings.name(), settings.home(), tracker, catalogue, pins, told));
+            this.feed = opened.add(EventFeed.start(tracker));
             this.bans = new BanList(catalogue, tracker);
             this.grants = opened.add(new Grants(tracker.artifacts(), cluster.key(), catalogue));
             ContentNames names = new ContentNames(this::sharedAs);
@@ -146,14 +149,14 @@ public final class Agent implements AgentService, AutoCloseable {
             TcpTransport transport = new TcpTransport(identity, TcpSettings.standard(), timers, traffic);
             this.lanes = lanes();
             this.pool = opened.add(pool(cluster, identity, told, transport, timers));
-            opened.add(people.start(pool, timers));
+            opened.add(people.start(pool, timers, feed));
             bans.onChange(pool::blocksChanged);
             grants.onChange(pool::grantChanged);
             this.duplicate = new DuplicateIdentity(settings.name(), identity.key(), transport, Clock.system());
             this.listener = opened.add(listen(transport));
             this.advertising = new Advertising(settings, tracker, pool, listener.port());
             PresenceListener heard =
-                    new PresenceListeners(duplicate, standing, grants, people.heartbeats(), advertising);
+                    new PresenceListeners(duplicate, standing, grants, feed, people.heartbeats(), advertising);
             this.presence =
                     opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
             people.watch(presence);
@@ -182,6 +185,7 @@ public final class Agent implements AgentService, AutoCloseable {
                     held,
                     new DownloadServices.Network(
                             tracker,
+                            feed,
                             artifacts,
                             people,
                             pool,
@@ -365,7 +369,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public RolloutsService rollouts() {
-        return new OwnSource(tracker, held.trees(), pool, duplicate, settings.name()).rollouts(people.rolloutWatches());
+        return new OwnSource(tracker, held.trees(), pool, duplicate, settings.name()).rollouts(feed.watches());
     }
 
     @Override

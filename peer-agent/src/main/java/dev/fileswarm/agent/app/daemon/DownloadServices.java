@@ -33,6 +33,7 @@ import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
 import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
 import dev.fileswarm.agent.swarm.download.engine.PoolDialer;
 import dev.fileswarm.agent.tracker.Announcer;
+import dev.fileswarm.agent.tracker.EventFeed;
 import dev.fileswarm.agent.tracker.FeedEvent;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import java.io.IOException;
@@ -46,6 +47,7 @@ record DownloadServices(
     /** How the agent reaches the tracker and other peers. */
     record Network(
             TrackerClient tracker,
+            EventFeed feed,
             Artifacts artifacts,
             People people,
             PeerPool pool,
@@ -109,11 +111,9 @@ record DownloadServices(
                 artifacts,
                 access,
                 log::say));
-        network.people().forwardEventsTo(event -> {
-            artifacts.grants().on(event);
-            subscriptions.on(event);
-            network.connectivity().on(event);
-        });
+        network.feed().listen(artifacts.grants());
+        network.feed().listen(subscriptions);
+        network.feed().listen(network.connectivity());
         artifacts.grants().onChange(_ -> subscriptions.on(new FeedEvent.ReadersChanged()));
 
         Gateways.Parts parts = new Gateways.Parts(

@@ -20,14 +20,12 @@ import dev.fileswarm.agent.service.PrivateTalk;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.BroadcastAnswer;
 import dev.fileswarm.agent.tracker.EventFeed;
-import dev.fileswarm.agent.tracker.FeedListener;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.PeopleClient;
 import dev.fileswarm.agent.tracker.Presence;
 import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.PresenceListeners;
 import dev.fileswarm.agent.tracker.ProblemCode;
-import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
@@ -57,7 +55,6 @@ public final class People implements PeopleService, AutoCloseable {
     private final TrackerEvents events;
     private final PresenceDemand demand;
     private volatile EventFeed feed;
-    private volatile FeedListener otherListener = _ -> {};
 
     /** @param home where it finds and leaves the table of who offers what */
     public People(PeerName self, Path home, TrackerClient client, Catalogue catalogue, ChatPins pins, AgentLog told) {
@@ -118,7 +115,7 @@ public final class People implements PeopleService, AutoCloseable {
      *
      * @return what is to be closed before the links are
      */
-    public AutoCloseable start(PeerPool pool, Timers timers) {
+    public AutoCloseable start(PeerPool pool, Timers timers, EventFeed feed) {
         talks.connect(pool);
         events.introduceTo(asker -> {
             talks.askedBy(asker);
@@ -128,21 +125,9 @@ public final class People implements PeopleService, AutoCloseable {
         client.tellRetriesTo(events);
         table.start();
         inbox.start();
-        feed = EventFeed.start(client, event -> {
-            events.on(event);
-            otherListener.on(event);
-        });
-        events.openFeedBy(feed::wake);
+        this.feed = feed;
+        feed.listen(events);
         return talks::close;
-    }
-
-    /** Passes the tracker's events on from now on, since a session has only one stream. */
-    public void forwardEventsTo(FeedListener listener) {
-        otherListener = listener;
-    }
-
-    public RolloutWatches rolloutWatches() {
-        return feed.watches();
     }
 
     /** Asks the presence to look when the events end. */
@@ -158,7 +143,6 @@ public final class People implements PeopleService, AutoCloseable {
     @Override
     public void close() {
         if (feed != null) {
-            feed.close();
             inbox.close();
             table.close();
         }

@@ -22,7 +22,6 @@ final class TrackerEvents implements FeedListener, PresenceListener, RetryListen
     private final AgentLog told;
     private final AtomicInteger attemptsTold = new AtomicInteger();
     private volatile boolean isAway;
-    private volatile Runnable openFeed = () -> {};
     private volatile Runnable checkPresence = () -> {};
     private volatile Consumer<PeerName> introduced = asker -> {};
 
@@ -31,11 +30,6 @@ final class TrackerEvents implements FeedListener, PresenceListener, RetryListen
         this.inbox = inbox;
         this.blocks = blocks;
         this.told = told;
-    }
-
-    /** How the stream of events is opened, where it is not open. */
-    void openFeedBy(Runnable newOpenFeed) {
-        openFeed = newOpenFeed;
     }
 
     /** How the tracker is asked whether it is there. */
@@ -78,7 +72,6 @@ final class TrackerEvents implements FeedListener, PresenceListener, RetryListen
 
     @Override
     public void settled() {
-        openFeed.run();
         inbox.wake();
         blocks.comparison().start();
     }
@@ -106,7 +99,6 @@ final class TrackerEvents implements FeedListener, PresenceListener, RetryListen
     @Override
     public void back() {
         reached();
-        openFeed.run();
     }
 
     /** Tells the quick tries once each time the tracker goes, whichever of the calls under way finds out. */
