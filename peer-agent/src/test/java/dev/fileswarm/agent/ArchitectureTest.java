@@ -73,7 +73,7 @@ class ArchitectureTest {
             fleet app.page app.localapi             | peer swarm
             fleet.attach fleet.hook fleet.serving   | tracker sharing fleet.subscription
             fleet.subscription.state                | content sharing base.time fleet.attach fleet.hook fleet.serving
-            gateway                                 | fleet
+            gateway                                 | fleet sharing.bucket sharing.s3 sharing.imports.bucket
             app.page app.localapi                   | tracker sharing fleet gateway
             cli                                     | swarm peer.wire peer.session
             cli.shell                               | content peer tracker service sharing fleet gateway app
@@ -84,6 +84,16 @@ class ArchitectureTest {
                 .resideInAnyPackage(patterns(packages))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(patterns(unknown)))
+                .check(CLASSES);
+    }
+
+    @Test
+    void whatImportsShareDoesNotKnowBuckets() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + ".sharing.imports")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(patterns("sharing.bucket sharing.s3")))
                 .check(CLASSES);
     }
 

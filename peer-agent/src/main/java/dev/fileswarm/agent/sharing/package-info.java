@@ -1,5 +1,5 @@
 /**
- * The layer of what a user does once: offering, publishing, downloading and sending messages. It implements much of {@code service}.
+ * The layer of what a user does once: offering, publishing, importing, downloading and sending messages. It implements much of {@code service}.
  *
  * <p>Must not know subscriptions, the gateway, or how a request arrives.
  */

@@ -1,8 +1,13 @@
 package dev.fileswarm.agent.gateway.hub;
 
+import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
+import dev.fileswarm.agent.sharing.imports.ImportFolder;
+import dev.fileswarm.agent.sharing.imports.ImportListener;
+import dev.fileswarm.agent.sharing.imports.ImportProgress;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,8 +45,20 @@ final class CommitDownload {
 
     private long download(HubFile file, ImportFolder folder, List<Path> snapshots)
             throws AgentException, IOException, InterruptedException {
-        folder.reuse(file, snapshots);
         Path target = folder.path().resolve(file.path());
+        reuse(file, target, snapshots);
         return hub.download(provenance.repository(), provenance.commit(), file, target, progress::advance);
+    }
+
+    /** Copies a file from the first of the snapshots that has the same bytes at its path, if any does. */
+    private static void reuse(HubFile file, Path target, List<Path> snapshots) throws IOException {
+        for (Path snapshot : snapshots) {
+            Path candidate = snapshot.resolve(file.path());
+            if (file.isStoredAt(candidate)) {
+                Files.deleteIfExists(target);
+                SparseFiles.copy(candidate, target);
+                return;
+            }
+        }
     }
 }

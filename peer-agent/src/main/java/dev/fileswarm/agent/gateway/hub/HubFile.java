@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.content.tree.TreeLimits;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.sharing.imports.ImportFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,28 +24,14 @@ public record HubFile(String path, long size, String oid, boolean isLfs) {
     private static final int SHA1_DIGITS = 40;
     private static final long MAX_BYTES = 1L << 43;
     private static final Pattern OID = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
-    private static final Pattern FORBIDDEN_IN_PATH = Pattern.compile("[\\p{Cc}\\p{Cs}\\\\]");
 
     /** Refuses an unsafe path, an impossible size or a malformed hash, with an {@link IllegalArgumentException}. */
     public HubFile {
-        if (!isSafe(path)) throw new IllegalArgumentException("the path " + TreePaths.quote(path) + " is not allowed");
+        if (!ImportFolder.isSafe(path))
+            throw new IllegalArgumentException("the path " + TreePaths.quote(path) + " is not allowed");
         if (size < 0 || size > MAX_BYTES || !OID.matcher(oid).matches()) {
             throw new IllegalArgumentException(TreePaths.quote(path) + " has no valid size and hash");
         }
-    }
-
-    /** Whether an untrusted path is valid, and stays inside its folder. */
-    static boolean isSafe(String path) {
-        if (FORBIDDEN_IN_PATH.matcher(path).find() || utf8Bytes(path) > TreeLimits.MAX_PATH_BYTES) return false;
-        for (String name : path.split("/", -1)) {
-            boolean isSpecial = name.isEmpty() || name.equals(".") || name.equals("..");
-            if (isSpecial || utf8Bytes(name) > TreeLimits.MAX_NAME_BYTES) return false;
-        }
-        return true;
-    }
-
-    private static int utf8Bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** Returns a digest that is ready for the file's first byte. */

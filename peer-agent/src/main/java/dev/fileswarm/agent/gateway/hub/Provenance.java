@@ -10,9 +10,6 @@ import java.util.Optional;
  * @param isPartial whether files of the commit were left out; the tree then lists them in {@link OmittedFiles}
  */
 public record Provenance(HubRepository repository, String commit, boolean isPartial) {
-    /** How many of an artifact's newest versions are searched for a commit. */
-    public static final int MAX_SEARCHED_VERSIONS = 1_000;
-
     private static final String ORIGIN = "origin";
     private static final String COMMIT = "commit";
     private static final String PARTIAL = "partial";

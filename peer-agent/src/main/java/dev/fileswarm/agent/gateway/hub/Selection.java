@@ -5,6 +5,8 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.sharing.imports.EarlierImports;
+import dev.fileswarm.agent.sharing.imports.ImportReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ record Selection(List<HubFile> included, List<HubFile> omitted) {
                 throw HubHttp.invalidAnswer("it lists " + top + ", a reserved name");
             boolean matches = filter.selects(file.path(), /* isFolder= */ false);
             hasMatch |= matches;
-            if (matches || (earlier.isPresent() && earlier.get().has(file))) included.add(file);
+            if (matches || (earlier.isPresent() && earlier.get().has(file.path()))) included.add(file);
             else omitted.add(file);
         }
         if (hasMatch) return new Selection(included, omitted);

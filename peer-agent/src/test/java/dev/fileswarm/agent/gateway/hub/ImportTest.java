@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.sharing.imports.ImportFolder;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -18,10 +18,8 @@ import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.gateway.hub.HubClient;
+import dev.fileswarm.agent.gateway.hub.HubImport;
 import dev.fileswarm.agent.gateway.hub.HubSource;
-import dev.fileswarm.agent.gateway.hub.ImportListener;
-import dev.fileswarm.agent.gateway.hub.ImportReport;
-import dev.fileswarm.agent.gateway.hub.Importer;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -29,6 +27,10 @@ import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.sharing.imports.ImportListener;
+import dev.fileswarm.agent.sharing.imports.ImportReport;
+import dev.fileswarm.agent.sharing.imports.Importer;
+import dev.fileswarm.agent.sharing.imports.bucket.BucketImport;
 import dev.fileswarm.agent.sharing.s3.AwsVariables;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.tracker.ReaderList;
@@ -116,7 +118,7 @@ public final class ImportCommand extends Command {
                 new PushTarget(null, source.repository().artifactName(), source.tag(), rolloutOptions.strategy());
         publish(source.repository().toString(), target, (importer, filter, scope) -> {
             try (HubClient hub = new HubClient(surroundings().environment(), output()::note)) {
-                return importer.run(hub, source, filter, target.strategy(), scope);
+                return new HubImport(importer, hub, source).run(filter, target.strategy(), scope);
             }
         });
     }
@@ -133,7 +135,7 @@ public final class ImportCommand extends Command {
             publish(
                     source.toString(),
                     target,
-                    (importer, filter, scope) -> importer.run(store, source, filter, target, scope));
+                    (importer, filter, scope) -> new BucketImport(importer, store, source, filter).run(target, scope));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.hub.Provenance;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.sharing.imports.EarlierImports;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.List;
@@ -42,7 +43,7 @@ record ImportedRepository(ArtifactView artifact, HubRepository repository) imple
         } catch (AgentException e) {
             if (!ServedArtifacts.isWithheld(e)) throw e;
         }
-        for (ArtifactVersion listed : artifact.versions(Provenance.MAX_SEARCHED_VERSIONS)) {
+        for (ArtifactVersion listed : artifact.versions(EarlierImports.MAX_SEARCHED_VERSIONS)) {
             if (pinned(listed, commit).isEmpty()) continue;
             // Only a version that was resolved is remembered for an outage of the tracker.
             return artifact.version(new Reference.Version(listed.number())).flatMap(version -> pinned(version, commit));

@@ -1,9 +1,12 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports.bucket;
 
 import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
+import dev.fileswarm.agent.sharing.imports.ImportFolder;
+import dev.fileswarm.agent.sharing.imports.ImportListener;
+import dev.fileswarm.agent.sharing.imports.ImportProgress;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;

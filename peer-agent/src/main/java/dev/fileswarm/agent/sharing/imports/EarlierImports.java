@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports;
 
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -10,15 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The versions of an import's artifact that this machine still has as snapshots, newest first. */
-record EarlierImports(List<Snapshot> snapshots) {
+public record EarlierImports(List<Snapshot> snapshots) {
+    /** How many of an artifact's newest versions are searched for an import. */
+    public static final int MAX_SEARCHED_VERSIONS = 1_000;
+
     /** A version, and the folder with its files. */
-    record Snapshot(ArtifactVersion version, Path folder) {
-        boolean has(HubFile file) {
-            return Files.isRegularFile(folder.resolve(file.path()));
+    public record Snapshot(ArtifactVersion version, Path folder) {
+        public boolean has(String path) {
+            return Files.isRegularFile(folder.resolve(path));
         }
     }
 
@@ -27,7 +29,7 @@ record EarlierImports(List<Snapshot> snapshots) {
             throws AgentException, IOException, InterruptedException {
         List<ArtifactVersion> versions;
         try {
-            versions = trees.versions(artifact, Provenance.MAX_SEARCHED_VERSIONS);
+            versions = trees.versions(artifact, MAX_SEARCHED_VERSIONS);
         } catch (AgentException e) {
             if (!e.code().equals(ProblemCode.ARTIFACT_NOT_FOUND)) throw e;
             versions = List.of();
@@ -39,21 +41,5 @@ record EarlierImports(List<Snapshot> snapshots) {
                 .flatMap(version ->
                         Stream.ofNullable(folders.get(version.number())).map(folder -> new Snapshot(version, folder)))
                 .toList());
-    }
-
-    Optional<Snapshot> ofCommit(HubRepository repository, String commit) {
-        return snapshots.stream()
-                .filter(snapshot -> Provenance.isImportOf(snapshot.version(), repository, commit))
-                .findFirst();
-    }
-
-    /** The folders to search for a commit's files. Each candidate file is hashed, so only the two likeliest count. */
-    List<Path> likeliestFor(HubRepository repository, String commit) {
-        return Stream.concat(
-                        ofCommit(repository, commit).stream(),
-                        snapshots.stream().limit(1))
-                .map(Snapshot::folder)
-                .distinct()
-                .toList();
     }
 }

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports.bucket;
 
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.protocol.content.Digest;

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.sharing.bucket.ArchivedVersion;
+import dev.fileswarm.agent.sharing.imports.ImportFolder;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import java.io.IOException;
 import java.util.HashSet;
@@ -47,7 +48,7 @@ record PrefixListing(BucketPath folder, NavigableMap<String, File> files, Set<St
             Matcher marker = MARKER_SUFFIX.matcher(entry.name());
             if (entry.sizeBytes() == 0 && marker.find()) {
                 String path = entry.name().substring(0, marker.start());
-                if (!path.isEmpty() && HubFile.isSafe(path) && filter.selects(path, /* isFolder= */ true))
+                if (!path.isEmpty() && ImportFolder.isSafe(path) && filter.selects(path, /* isFolder= */ true))
                     marked.add(path);
                 return;
             }
@@ -98,7 +99,7 @@ record PrefixListing(BucketPath folder, NavigableMap<String, File> files, Set<St
     }
 
     private static void requireImportable(BucketPath source, String path, int count) throws AgentException {
-        if (!HubFile.isSafe(path))
+        if (!ImportFolder.isSafe(path))
             throw new AgentException(
                     ErrorCode.NAME_REFUSED,
                     source + " has the key " + TreePaths.quote(path) + ", which is no valid path inside a folder",

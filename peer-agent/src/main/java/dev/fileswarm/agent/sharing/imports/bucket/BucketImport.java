@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
@@ -11,8 +11,16 @@ import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.PushReport;
+import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.TreeRequest;
 import dev.fileswarm.agent.sharing.bucket.ArchivedVersion;
+import dev.fileswarm.agent.sharing.imports.Draft;
+import dev.fileswarm.agent.sharing.imports.EarlierImports;
+import dev.fileswarm.agent.sharing.imports.ImportFolder;
+import dev.fileswarm.agent.sharing.imports.ImportProgress;
+import dev.fileswarm.agent.sharing.imports.ImportReport;
+import dev.fileswarm.agent.sharing.imports.Importer;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.protocol.signing.Scope;
@@ -27,11 +35,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Gathers the files of an import from a bucket: the objects below a prefix, or a version in an archive. */
-record BucketImport(
-        ObjectStore store, BucketPath source, PathFilter filter, ImportFolder folder, ImportListener listener) {
+/** Imports from a bucket: the objects below a prefix, or a version in an archive. */
+public record BucketImport(Importer importer, ObjectStore store, BucketPath source, PathFilter filter) {
     /** The draft, how many files the filter has left out, and how many bytes were downloaded. */
-    record Result(Draft draft, int omittedFiles, long receivedBytes) {}
+    private record Result(Draft draft, int omittedFiles, long receivedBytes) {}
 
     /** The push sets these anew. */
     private static final Set<String> OWN_ATTRIBUTES =
@@ -39,20 +46,43 @@ record BucketImport(
 
     private static final int MAX_MESSAGE_LENGTH = 1_000;
 
-    /** Takes the scope of the new version, and the snapshots of earlier imports. */
-    Result run(Scope scope, List<Path> snapshots) throws AgentException, IOException, InterruptedException {
+    /** Imports the files that the filter selects into an artifact of the given scope. After a failure, another call resumes the download. */
+    public ImportReport run(PushTarget target, Scope scope) throws AgentException, IOException, InterruptedException {
+        try (ImportFolder folder = importer.begin(target)) {
+            List<Path> snapshots = importer.earlier(target).snapshots().stream()
+                    .map(EarlierImports.Snapshot::folder)
+                    .limit(2)
+                    .toList();
+            Result gathered = gather(folder, scope, snapshots);
+            PushReport pushed = importer.push(gathered.draft(), target, scope);
+            folder.delete();
+            return new ImportReport(
+                    pushed.version(),
+                    pushed.created(),
+                    pushed.moved(),
+                    pushed.counter(),
+                    null,
+                    gathered.draft().paths().size(),
+                    gathered.omittedFiles(),
+                    gathered.receivedBytes());
+        }
+    }
+
+    private Result gather(ImportFolder folder, Scope scope, List<Path> snapshots)
+            throws AgentException, IOException, InterruptedException {
         try {
             Optional<ArchivedVersion> archived = ArchivedVersion.find(store, source);
-            return archived.isPresent() ? restore(archived.get(), scope) : download(snapshots);
+            return archived.isPresent() ? restore(folder, archived.get(), scope) : download(folder, snapshots);
         } catch (IOException e) {
             throw StoreException.of(e, "write", folder.path());
         }
     }
 
-    private Result download(List<Path> snapshots) throws AgentException, IOException, InterruptedException {
+    private Result download(ImportFolder folder, List<Path> snapshots)
+            throws AgentException, IOException, InterruptedException {
         PrefixListing listing = PrefixListing.read(store, source, filter);
         try {
-            long receivedBytes = new PrefixDownload(store, listing, folder, snapshots, listener).run();
+            long receivedBytes = new PrefixDownload(store, listing, folder, snapshots, importer.listener()).run();
             if (PrefixListing.read(store, source, filter).selectsSameAs(listing)) {
                 String message = source.toString().length() > MAX_MESSAGE_LENGTH ? "" : source.toString();
                 return new Result(
@@ -76,7 +106,7 @@ record BucketImport(
                         "repeat the command when its writer has finished; unchanged objects are not downloaded again"));
     }
 
-    private Result restore(ArchivedVersion archived, Scope scope)
+    private Result restore(ImportFolder folder, ArchivedVersion archived, Scope scope)
             throws AgentException, IOException, InterruptedException {
         ArtifactVersion version = archived.version();
         if (version.scope().isPrivate() && !scope.isPrivate())
@@ -95,8 +125,11 @@ record BucketImport(
                         "check --include and --exclude");
             folder.prepare(sizes);
             long receivedBytes = archived.restoreFiles(
-                    index, filter, folder.path(), new ImportProgress(listener, filter.bytesOf(index))::advance);
-            restoreEntries(index);
+                    index,
+                    filter,
+                    folder.path(),
+                    new ImportProgress(importer.listener(), filter.bytesOf(index))::advance);
+            restoreEntries(folder, index);
             Map<String, String> attributes = new HashMap<>(filter.selectsAll() ? version.attributes() : Map.of());
             attributes.keySet().removeAll(OWN_ATTRIBUTES);
             Path root = index.isSingleFile()
@@ -118,7 +151,7 @@ record BucketImport(
     }
 
     /** Links come last, so that nothing is written through one. */
-    private void restoreEntries(TreeIndex index) throws IOException {
+    private void restoreEntries(ImportFolder folder, TreeIndex index) throws IOException {
         for (TreeEntry entry : filter.entriesOf(index)) {
             Path path = folder.path().resolve(entry.path());
             if (entry instanceof TreeEntry.Folder) Files.createDirectories(path);

@@ -1,10 +1,10 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.TimeUnit;
 
 /** Adds up the bytes that an import has on disk, and reports them a few times a second. Thread-safe. */
-final class ImportProgress {
+public final class ImportProgress {
     private static final long REPORT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final ImportListener listener;
@@ -16,12 +16,12 @@ final class ImportProgress {
     @GuardedBy("this")
     private long nextReportNanos = System.nanoTime();
 
-    ImportProgress(ImportListener listener, long totalBytes) {
+    public ImportProgress(ImportListener listener, long totalBytes) {
         this.listener = listener;
         this.totalBytes = totalBytes;
     }
 
-    synchronized void advance(long bytes) {
+    public synchronized void advance(long bytes) {
         doneBytes += bytes;
         long nowNanos = System.nanoTime();
         if (nowNanos - nextReportNanos < 0) return;

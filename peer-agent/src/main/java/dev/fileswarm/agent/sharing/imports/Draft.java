@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports;
 
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import java.util.Map;
  * @param paths the files that the version must have
  * @param isVouchedFor whether the files have their source's hashes, so that warnings about their content would mislead
  */
-record Draft(
+public record Draft(
         Path root,
         Collection<String> paths,
         String message,

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports;
 
 import dev.fileswarm.agent.service.ArtifactVersion;
 import org.jspecify.annotations.Nullable;

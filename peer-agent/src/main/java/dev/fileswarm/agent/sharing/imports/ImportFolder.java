@@ -1,9 +1,9 @@
-package dev.fileswarm.agent.gateway.hub;
+package dev.fileswarm.agent.sharing.imports;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
-import dev.fileswarm.agent.content.store.SparseFiles;
+import dev.fileswarm.agent.content.tree.TreeLimits;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -11,18 +11,21 @@ import dev.fileswarm.protocol.name.ArtifactName;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The folder in which the files of one artifact gather until they are pushed. One process at a time holds it. */
-final class ImportFolder implements AutoCloseable {
+public final class ImportFolder implements AutoCloseable {
+    private static final Pattern FORBIDDEN_IN_PATH = Pattern.compile("[\\p{Cc}\\p{Cs}\\\\]");
+
     private final Path path;
     private final FileChannel lock;
 
@@ -32,7 +35,7 @@ final class ImportFolder implements AutoCloseable {
     }
 
     /** Locks the artifact's folder below the parent, or fails if another import holds it. */
-    static ImportFolder lock(Path parent, ArtifactName artifact) throws AgentException, IOException {
+    public static ImportFolder lock(Path parent, ArtifactName artifact) throws AgentException, IOException {
         PrivateFiles.createFolder(parent);
         String name = artifact.value();
         FileChannel lock = FileChannel.open(
@@ -56,17 +59,31 @@ final class ImportFolder implements AutoCloseable {
         }
     }
 
-    Path path() {
+    /** Whether an untrusted path is valid, and stays inside its folder. */
+    public static boolean isSafe(String path) {
+        if (FORBIDDEN_IN_PATH.matcher(path).find() || utf8Bytes(path) > TreeLimits.MAX_PATH_BYTES) return false;
+        for (String name : path.split("/", -1)) {
+            boolean isSpecial = name.isEmpty() || name.equals(".") || name.equals("..");
+            if (isSpecial || utf8Bytes(name) > TreeLimits.MAX_NAME_BYTES) return false;
+        }
+        return true;
+    }
+
+    private static int utf8Bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    public Path path() {
         return path;
     }
 
     /** A file of this import that is not pushed. */
-    Path sibling(String suffix) {
+    public Path sibling(String suffix) {
         return path.resolveSibling("." + path.getFileName() + "." + suffix);
     }
 
     /** Takes the sizes of the files by path. Keeps what earlier runs left of them, deletes everything else, and checks that the rest will fit. */
-    void prepare(Map<String, Long> sizes) throws IOException {
+    public void prepare(Map<String, Long> sizes) throws IOException {
 
         Set<String> wantedFolders = new HashSet<>(Set.of(""));
         for (String file : sizes.keySet()) {
@@ -93,19 +110,7 @@ final class ImportFolder implements AutoCloseable {
         for (String folder : wantedFolders) Files.createDirectories(path.resolve(folder));
     }
 
-    /** Copies a file from the first of the snapshots that has the same bytes at its path, if any does. */
-    void reuse(HubFile file, List<Path> snapshots) throws IOException {
-        for (Path snapshot : snapshots) {
-            Path candidate = snapshot.resolve(file.path());
-            if (file.isStoredAt(candidate)) {
-                Files.deleteIfExists(path.resolve(file.path()));
-                SparseFiles.copy(candidate, path.resolve(file.path()));
-                return;
-            }
-        }
-    }
-
-    void delete() throws IOException {
+    public void delete() throws IOException {
         Folders.deleteRecursively(path);
     }
 
