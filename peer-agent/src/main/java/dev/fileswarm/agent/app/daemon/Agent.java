@@ -251,7 +251,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     /** Gives this agent the rights of a writer key for as long as it runs. It must be online. */
     public void useWriterKey(WriterKey key) throws AgentException {
-        artifacts.useWriterKey(key);
+        artifacts.writers().useKey(key);
     }
 
     /** From now on downloads outlive this agent; those that an earlier one was at are gone on with, and what they left is checked. */

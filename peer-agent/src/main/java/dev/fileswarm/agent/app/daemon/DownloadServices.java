@@ -85,7 +85,7 @@ record DownloadServices(
                         new ShrinkGuard(network.tracker().artifacts(), settings.name()),
                         new PatchBases(artifacts, held, indexes::fetchIfAvailable),
                         new PushQuotas(network.tracker(), network.announcer(), storage.trees())),
-                new TreeRemover(storage.trees(), artifacts, network.pool()::uploads),
+                new TreeRemover(storage.trees(), artifacts.removals(), network.pool()::uploads),
                 artifacts,
                 indexes,
                 new TreeEstimates(indexes, held),

@@ -113,7 +113,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
     public synchronized Address start(GatewaySettings settings) throws AgentException, IOException {
         if (isRunning()) throw new IllegalStateException("the gateway is already running");
         try {
-            parts.artifacts().requireFingerprints(settings.fingerprints());
+            parts.artifacts().lookup().requireFingerprints(settings.fingerprints());
             GatewayFolder folder = GatewayFolder.open(agent.storeFolder());
             String token = folder.token();
             Path scratch = folder.emptiedScratch();
@@ -215,6 +215,6 @@ public final class Gateways implements GatewayService, AutoCloseable {
     public synchronized void close() {
         running = null;
         opened.close();
-        parts.artifacts().requireFingerprints(Map.of());
+        parts.artifacts().lookup().requireFingerprints(Map.of());
     }
 }

@@ -69,31 +69,31 @@ record Trees(
 
     @Override
     public ResolvedVersion resolve(String reference) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.resolve(parse(reference)));
+        return DiskProblems.explaining(() -> artifacts.lookup().resolve(parse(reference)));
     }
 
     @Override
     public ResolvedVersion resolveReleased(String reference) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.resolve(parse(reference), TagReading.RELEASED));
+        return DiskProblems.explaining(() -> artifacts.lookup().resolve(parse(reference), TagReading.RELEASED));
     }
 
     @Override
     public List<ArtifactVersion> versions(String reference, int limit)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.versions(parse(reference), limit));
+        return DiskProblems.explaining(() -> artifacts.lookup().versions(parse(reference), limit));
     }
 
     @Override
     public List<ArtifactTag> tags(String reference) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.tags(parse(reference)));
+        return DiskProblems.explaining(() -> artifacts.lookup().tags(parse(reference)));
     }
 
     @Override
     public TagChange tag(String reference, String tag, boolean allowEmpty)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> {
-            if (!allowEmpty) artifacts.requireNotEmptying(parse(reference), parseTag(tag));
-            return artifacts.tag(parse(reference), parseTag(tag));
+            if (!allowEmpty) artifacts.moves().requireNotEmptying(parse(reference), parseTag(tag));
+            return artifacts.moves().tag(parse(reference), parseTag(tag));
         });
     }
 
@@ -103,29 +103,32 @@ record Trees(
         Reference version = parse(request.reference());
         Reference.Tag tag = parseTag(request.tag());
         return DiskProblems.explaining(() -> {
-            if (!allowEmpty) artifacts.requireNotEmptying(version, tag);
-            return artifacts.startRollout(version, tag, request.strategy());
+            if (!allowEmpty) artifacts.moves().requireNotEmptying(version, tag);
+            return artifacts.moves().startRollout(version, tag, request.strategy());
         });
     }
 
     @Override
     public void checkRollout(RolloutRequest request) throws AgentException, IOException {
         Reference artifact = parse(request.reference());
-        artifacts.requireWritable(
-                new PushTarget(artifact.owner(), artifact.name(), parseTag(request.tag()), request.strategy()));
+        artifacts
+                .moves()
+                .requireWritable(
+                        new PushTarget(artifact.owner(), artifact.name(), parseTag(request.tag()), request.strategy()));
     }
 
     @Override
     public TagChange rollBack(RolloutRequest request, boolean further)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() ->
-                artifacts.rollBack(parse(request.reference()), parseTag(request.tag()), request.strategy(), further));
+        return DiskProblems.explaining(() -> artifacts
+                .moves()
+                .rollBack(parse(request.reference()), parseTag(request.tag()), request.strategy(), further));
     }
 
     @Override
     public TagChange undoMove(String artifact, String tag, long counter)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.undoMove(parse(artifact), parseTag(tag), counter));
+        return DiskProblems.explaining(() -> artifacts.moves().undoMove(parse(artifact), parseTag(tag), counter));
     }
 
     @Override
@@ -141,31 +144,31 @@ record Trees(
 
     @Override
     public List<ArtifactWriter> writers(String artifact) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.writers(parse(artifact)));
+        return DiskProblems.explaining(() -> artifacts.writers().list(parse(artifact)));
     }
 
     @Override
     public WriterChange addWriter(String artifact, String peer)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.addWriter(parse(artifact), parsePeer(peer)));
+        return DiskProblems.explaining(() -> artifacts.writers().add(parse(artifact), parsePeer(peer)));
     }
 
     @Override
     public WriterChange addWriterKey(String artifact, String name, String publicKey)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(
-                () -> artifacts.addWriterKey(parse(artifact), parsePeer(name), PeerKey.parse(publicKey)));
+                () -> artifacts.writers().addKey(parse(artifact), parsePeer(name), PeerKey.parse(publicKey)));
     }
 
     @Override
     public WriterChange removeWriter(String artifact, String peer)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.removeWriter(parse(artifact), parsePeer(peer)));
+        return DiskProblems.explaining(() -> artifacts.writers().remove(parse(artifact), parsePeer(peer)));
     }
 
     @Override
     public ArtifactVersion untag(String artifact, String tag) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.untag(parse(artifact), parseTag(tag)));
+        return DiskProblems.explaining(() -> artifacts.removals().untag(parse(artifact), parseTag(tag)));
     }
 
     @Override

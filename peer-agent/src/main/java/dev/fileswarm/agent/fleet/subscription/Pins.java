@@ -69,10 +69,12 @@ final class Pins {
 
     private ArtifactVersion resolve(Subscription pin) throws AgentException, IOException {
         try {
-            return artifacts.resolve(Reference.parse(pin.reference())).version();
+            return artifacts.lookup().resolve(Reference.parse(pin.reference())).version();
         } catch (AgentException e) {
             if (!e.code().equals(ProblemCode.VERSION_NOT_FOUND)) throw e;
-            artifacts.pinOwner(pin.pattern().owner()); // a new home needs the key to verify the folder's record
+            artifacts
+                    .lookup()
+                    .pinOwner(pin.pattern().owner()); // a new home needs the key to verify the folder's record
             return findKept(pin).orElseThrow(() -> e);
         }
     }
@@ -86,6 +88,7 @@ final class Pins {
                 .filter(version -> version.condition() == FolderRecord.Condition.COMPLETE);
         if (kept.isEmpty()) return Optional.empty();
         return Optional.ofNullable(artifacts
+                        .lookup()
                         .lastVerified(pin.pattern().owner(), reference.name(), TagReading.NEWEST)
                         .get(reference.selector()))
                 .or(() -> VersionMetadata.of(pin.folderPath(), number)

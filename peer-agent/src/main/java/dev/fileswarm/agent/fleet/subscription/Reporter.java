@@ -8,9 +8,8 @@ import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.SubscriberProgress;
-import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.artifact.VersionLookup;
 import dev.fileswarm.agent.tracker.Archive;
-import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
@@ -40,7 +39,7 @@ final class Reporter {
     private static final Duration RESEND_INTERVAL = Duration.ofMinutes(1);
 
     private final SubscriptionClient tracker;
-    private final Artifacts artifacts;
+    private final VersionLookup lookup;
     private final Followers followers;
     private final TrackerLoop loop;
     private final AtomicBoolean mustResend = new AtomicBoolean();
@@ -51,10 +50,10 @@ final class Reporter {
     private long resentNanos = System.nanoTime();
 
     /** Takes the semaphore that the followers release when a state has changed. */
-    Reporter(SubscriptionClient tracker, Artifacts artifacts, Followers followers, Semaphore changes) {
+    Reporter(SubscriptionClient tracker, VersionLookup lookup, Followers followers, Semaphore changes) {
         this.loop = new TrackerLoop("report subscriptions", PROGRESS_INTERVAL, changes, this::report);
         this.tracker = tracker;
-        this.artifacts = artifacts;
+        this.lookup = lookup;
         this.followers = followers;
     }
 
@@ -110,24 +109,30 @@ final class Reporter {
     /** A tracker that was restored from a backup learns from a refusal which version numbers and counters it has forgotten. */
     private Optional<Report> reportOf(Follower follower, Follower.Snapshot status) throws IOException {
         SubscriberState state = status.state();
-        Assignment refused = status.refusal() == null ? null : status.refusal().assignment();
+        Follower.Refusal refusal = status.refusal();
         Goal goal = state.goal();
-        if (refused == null && goal == null) return Optional.empty();
+        long counter;
+        int attempt;
+        if (refusal != null) {
+            counter = refusal.assignment().move().counter();
+            attempt = refusal.assignment().attempt();
+        } else if (goal != null) {
+            counter = goal.counter();
+            attempt = goal.attempt();
+        } else {
+            return Optional.empty();
+        }
 
         Reference reference = follower.reference();
         SubscriberProgress progress = status.progress();
         Long linked = SubscribedFolder.linkedVersion(follower.path()).orElse(null);
-        boolean refuses = refused != null;
+        boolean refuses = refusal != null;
         return Optional.of(new Report(
                 Objects.requireNonNull(reference.owner()).value(),
                 reference.name().value(),
                 reference.selector().toString(),
-                refused != null
-                        ? refused.move().counter()
-                        : Objects.requireNonNull(goal).counter(),
-                refused != null
-                        ? refused.attempt()
-                        : Objects.requireNonNull(goal).attempt(),
+                counter,
+                attempt,
                 progress.state(),
                 linked,
                 progress.bytesDone(),
@@ -135,8 +140,8 @@ final class Reporter {
                 progress.bytesPerSecond(),
                 progress.bytesReceived(),
                 progress.reason() == null ? null : Reasons.forTracker(progress.reason(), Report.MAX_REASON_LENGTH),
-                refuses ? artifacts.highestNumber(reference) : null,
-                refuses ? artifacts.highestCounter(reference) : null,
+                refuses ? lookup.highestNumber(reference) : null,
+                refuses ? lookup.highestCounter(reference) : null,
                 refuses ? null : status.importedBytes(),
                 refuses ? null : progress.step(),
                 attachmentsOf(state, linked),

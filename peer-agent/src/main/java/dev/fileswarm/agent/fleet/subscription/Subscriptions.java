@@ -36,7 +36,6 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerLoop;
 import dev.fileswarm.protocol.TrackerFeature;
-import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.FileSystemException;
@@ -126,8 +125,8 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
                     changes.release();
                     stateChanges.signal();
                 }));
-        this.reporter = new Reporter(tracker.subscriptions(), artifacts, followers, changes);
-        this.sync = new TrackerSync(tracker.subscriptions(), artifacts, followers, reporter, notices);
+        this.reporter = new Reporter(tracker.subscriptions(), artifacts.lookup(), followers, changes);
+        this.sync = new TrackerSync(tracker.subscriptions(), artifacts.lookup(), followers, reporter, notices);
         this.pins = new Pins(artifacts, followers);
         FolderSweeper sweeper = new FolderSweeper(
                 folders,
@@ -173,7 +172,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         if (subscription.archive()) TrackerProblems.requireFeature(tracker, TrackerFeature.ARCHIVES, "--archive");
         if (subscription.attachable())
             TrackerProblems.requireFeature(tracker, TrackerFeature.ATTACHABLE, "--attachable");
-        artifacts.pinOwner(subscription.pattern().owner());
+        artifacts.lookup().pinOwner(subscription.pattern().owner());
         if (subscription.bucket().isEmpty()) setUpFolder(subscription);
         change(after, subscription);
         try {
@@ -263,7 +262,7 @@ public final class Subscriptions implements SubscriptionsService, FeedListener, 
         hints.remove(pattern);
         if (pattern.name() == null) return;
         try {
-            artifacts.resolve(pattern.of(pattern.name()));
+            artifacts.lookup().resolve(pattern.of(pattern.name()));
         } catch (AgentException e) {
             if (e.advice().kind() == Advice.Kind.CORRECTION)
                 hints.put(pattern, e.advice().text());

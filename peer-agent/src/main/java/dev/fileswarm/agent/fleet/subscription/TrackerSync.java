@@ -9,7 +9,7 @@ import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.artifact.VersionLookup;
 import dev.fileswarm.agent.tracker.Assignment;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignedTag;
@@ -49,7 +49,7 @@ final class TrackerSync {
     private static final int MAX_ASSIGNMENTS = 20 * Followers.MAX_FOLLOWERS;
 
     private final SubscriptionClient tracker;
-    private final Artifacts artifacts;
+    private final VersionLookup lookup;
     private final Followers followers;
     private final Reporter reporter;
     private final Consumer<Advice> notices;
@@ -73,12 +73,12 @@ final class TrackerSync {
 
     TrackerSync(
             SubscriptionClient tracker,
-            Artifacts artifacts,
+            VersionLookup lookup,
             Followers followers,
             Reporter reporter,
             Consumer<Advice> notices) {
         this.tracker = tracker;
-        this.artifacts = artifacts;
+        this.lookup = lookup;
         this.followers = followers;
         this.reporter = reporter;
         this.notices = notices;
@@ -182,7 +182,7 @@ final class TrackerSync {
         for (Subscription subscription : subscriptions) {
             TagPattern pattern = subscription.pattern();
             try {
-                if (!pinned.contains(pattern.owner())) artifacts.pinOwner(pattern.owner());
+                if (!pinned.contains(pattern.owner())) lookup.pinOwner(pattern.owner());
                 pinned.add(pattern.owner());
             } catch (AgentException e) {
                 log.info("the key of {} is not pinned: {}", pattern.owner(), e.getMessage());
@@ -231,7 +231,7 @@ final class TrackerSync {
             throws AgentException, IOException {
         ArtifactVersion known = verified.get(assignment.move());
         if (known == null)
-            known = artifacts.accept(assignment.reference(), assignment.move()).withoutCopyCount();
+            known = lookup.accept(assignment.reference(), assignment.move()).withoutCopyCount();
         stillVerified.put(assignment.move(), known);
         return known;
     }
@@ -274,7 +274,7 @@ final class TrackerSync {
     /** Returns null for a version that has been removed, or fails verification. The machine then stays as it is. */
     private @Nullable ArtifactVersion resolve(Reference version) throws IOException {
         try {
-            return artifacts.resolve(version).version().withoutCopyCount();
+            return lookup.resolve(version).version().withoutCopyCount();
         } catch (AgentException e) {
             log.info("{} is not used as a fallback: {}", version, e.getMessage());
             return null;

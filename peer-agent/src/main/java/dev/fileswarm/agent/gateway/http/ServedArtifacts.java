@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.ResolvedVersion;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.TagReading;
+import dev.fileswarm.agent.sharing.artifact.VersionLookup;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.ProblemCode;
@@ -47,14 +48,14 @@ public final class ServedArtifacts {
     /** Resolves a reference that names its owner. */
     public ResolvedVersion resolve(Reference reference) throws AgentException, IOException {
         ResolvedVersion resolved =
-                ifServed(reference, () -> artifacts.resolve(reference, reading), ResolvedVersion::cached);
+                ifServed(reference, () -> artifacts.lookup().resolve(reference, reading), ResolvedVersion::cached);
         if (!isServed(resolved.version())) throw notFound(reference);
         return resolved;
     }
 
     /** Resolves a reference for the gateway's own user, who is told why a version is not served. */
     ArtifactVersion resolveForLink(Reference reference) throws AgentException, IOException {
-        ResolvedVersion resolved = artifacts.resolve(reference, reading);
+        ResolvedVersion resolved = artifacts.lookup().resolve(reference, reading);
         Reference artifact = resolved.version().artifact();
         if (isServed(resolved.version()) && (resolved.cached() || !isHidden(artifact))) return resolved.version();
         throw new AgentException(
@@ -66,19 +67,20 @@ public final class ServedArtifacts {
     }
 
     public List<ArtifactVersion> versions(Reference artifact, int limit) throws AgentException, IOException {
-        return ifServed(artifact, () -> artifacts.versions(artifact, limit), _ -> false).stream()
+        return ifServed(artifact, () -> artifacts.lookup().versions(artifact, limit), _ -> false).stream()
                 .filter(this::isServed)
                 .toList();
     }
 
     public List<ArtifactTag> tags(Reference artifact) throws AgentException, IOException {
-        return ifServed(artifact, () -> artifacts.tags(artifact), _ -> false);
+        return ifServed(artifact, () -> artifacts.lookup().tags(artifact), _ -> false);
     }
 
-    /** See {@link Artifacts#lastVerified}. */
+    /** See {@link VersionLookup#lastVerified}. */
     public Map<Reference.Selector, ArtifactVersion> lastVerified(PeerName owner, ArtifactName name)
             throws AgentException, IOException {
-        Map<Reference.Selector, ArtifactVersion> answers = new HashMap<>(artifacts.lastVerified(owner, name, reading));
+        Map<Reference.Selector, ArtifactVersion> answers =
+                new HashMap<>(artifacts.lookup().lastVerified(owner, name, reading));
         answers.values().removeIf(version -> !isServed(version));
         return answers;
     }

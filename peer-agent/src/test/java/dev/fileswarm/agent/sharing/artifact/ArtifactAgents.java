@@ -91,7 +91,8 @@ final class ArtifactAgents {
 
     static PublishedVersion push(Artifacts agent, String target, int seed, Strategy strategy)
             throws AgentException, IOException {
-        return agent.publish(PushTarget.parse(target).withStrategy(strategy), tree(seed), BODY, 9, 1, "", Map.of());
+        return agent.moves()
+                .publish(PushTarget.parse(target).withStrategy(strategy), tree(seed), BODY, 9, 1, "", Map.of());
     }
 
     static String tree(int seed) {

@@ -79,7 +79,7 @@ class ArtifactsTest {
 
     @Test
     void aReceiverResolvesWhatTheOwnerPublished() throws Exception {
-        PublishedVersion first = anna.publish(MODEL, tree(1), BODY, 9, 2, "first\ntry", Map.of("cuts", "c"));
+        PublishedVersion first = anna.moves().publish(MODEL, tree(1), BODY, 9, 2, "first\ntry", Map.of("cuts", "c"));
         PublishedVersion second = publish(anna, 2);
 
         assertThat(first.created()).isTrue();
@@ -109,7 +109,7 @@ class ArtifactsTest {
         Instant limit = Instant.now().minus(Duration.ofDays(29));
 
         PublishedVersion published = publish(anna, 1);
-        anna.addWriter(reference("model"), new PeerName("ben"));
+        anna.writers().add(reference("model"), new PeerName("ben"));
 
         assertThat(published.counter()).isLessThan(limit.toEpochMilli());
         assertThat(published.version().time()).isBefore(limit);
@@ -175,10 +175,10 @@ class ArtifactsTest {
         assertThat(tagged.created()).isFalse();
         assertThat(tagged.moved()).isTrue();
         assertThat(publishAs("stable", 1).moved()).isFalse();
-        anna.untag(reference("model"), new Reference.Tag("beta"));
+        anna.removals().untag(reference("model"), new Reference.Tag("beta"));
         publishAs("rc", 2);
 
-        assertThat(ben.tags(reference("model")))
+        assertThat(ben.lookup().tags(reference("model")))
                 .containsExactly(new ArtifactTag("latest", 1), new ArtifactTag("rc", 2), new ArtifactTag("stable", 1));
     }
 
@@ -187,10 +187,11 @@ class ArtifactsTest {
         publish(anna, 1);
         publish(ben, 2);
 
-        assertThat(ben.tag(reference("model"), STABLE).version().reference()).isEqualTo("ben/model:v1");
-        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.tag(reference("anna/model"), STABLE));
-        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.untag(reference("anna/model"), STABLE));
-        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.remove(reference("anna/model"), true));
+        assertThat(ben.moves().tag(reference("model"), STABLE).version().reference())
+                .isEqualTo("ben/model:v1");
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.moves().tag(reference("anna/model"), STABLE));
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.removals().untag(reference("anna/model"), STABLE));
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ben.removals().remove(reference("anna/model"), true));
     }
 
     @Test
@@ -198,7 +199,7 @@ class ArtifactsTest {
         publish(anna, 1);
         tracker.artifacts.tamperWithVersion("anna", "model", "tree", tree(2));
 
-        assertFails(Kind.INTEGRITY, "bad-signature", () -> anna.tag(reference("model:v1"), STABLE));
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> anna.moves().tag(reference("model:v1"), STABLE));
         assertThat(publishAs("stable", 2).created()).isTrue();
     }
 
@@ -206,14 +207,14 @@ class ArtifactsTest {
     void aTagSeenRemovedIsRejectedUntilTheOwnerSetsItAgain() throws Exception {
         publishAs("stable", 1);
         resolve("anna/model:stable");
-        anna.untag(reference("model"), STABLE);
+        anna.removals().untag(reference("model"), STABLE);
         assertFails(Kind.NOT_FOUND, "tag-not-found", () -> resolve("anna/model:stable"));
 
         tracker.artifacts.undoTagChange("anna", "model");
 
         assertFails(Kind.INTEGRITY, "tag-replayed", () -> resolve("anna/model:stable"));
-        assertThat(ben.tags(reference("model"))).isEmpty();
-        assertThat(anna.tag(reference("model:v1"), STABLE).moved()).isTrue();
+        assertThat(ben.lookup().tags(reference("model"))).isEmpty();
+        assertThat(anna.moves().tag(reference("model:v1"), STABLE).moved()).isTrue();
         assertThat(resolve("anna/model:stable").version().number()).isOne();
     }
 
@@ -221,7 +222,7 @@ class ArtifactsTest {
     void aRemovedNumberIsNotUsedAgainEvenIfTheTrackerForgetsIt() throws Exception {
         publish(anna, 1);
         publishAs("stable", 2);
-        anna.remove(reference("model:v2"), true);
+        anna.removals().remove(reference("model:v2"), true);
         tracker.artifacts.restore("anna", "model", 1);
 
         assertThat(publish(anna, 3).version().number()).isEqualTo(3);
@@ -233,7 +234,7 @@ class ArtifactsTest {
         publish(anna, 2);
         resolve("anna/model");
         resolve("anna/model:stable");
-        anna.remove(reference("model"), false);
+        anna.removals().remove(reference("model"), false);
         assertFails(Kind.NOT_FOUND, "artifact-not-found", () -> resolve("anna/model:v2"));
         assertFails(Kind.NOT_FOUND, "artifact-not-found", () -> resolve("anna/model:stable"));
 
@@ -241,7 +242,7 @@ class ArtifactsTest {
 
         assertFails(Kind.FAILED, "store-unavailable", () -> resolve("anna/model"));
         assertFails(Kind.FAILED, "store-unavailable", () -> resolve("anna/model:stable"));
-        assertFails(Kind.FAILED, "store-unavailable", () -> anna.resolve(reference("anna/model:v1")));
+        assertFails(Kind.FAILED, "store-unavailable", () -> anna.lookup().resolve(reference("anna/model:v1")));
     }
 
     @Test
@@ -311,8 +312,8 @@ class ArtifactsTest {
 
         assertFails(Kind.INTEGRITY, "bad-signature", () -> resolve("anna/model"));
         assertFails(Kind.INTEGRITY, "bad-signature", () -> resolve("anna/model:v1"));
-        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.versions(Reference.parse("anna/model"), 10));
-        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.tags(reference("anna/model")));
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.lookup().versions(Reference.parse("anna/model"), 10));
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.lookup().tags(reference("anna/model")));
         assertThat(pinnedByBen()).isEmpty();
     }
 
@@ -396,7 +397,7 @@ class ArtifactsTest {
 
     @Test
     void theLastVerifiedAnswerIsUsedWhileTheTrackerIsUnreachable() throws Exception {
-        anna.publish(MODEL, tree(1), BODY, 9, 1, "", Map.of("cuts", "c"));
+        anna.moves().publish(MODEL, tree(1), BODY, 9, 1, "", Map.of("cuts", "c"));
         ResolvedVersion cached =
                 new ResolvedVersion(resolve("anna/model").version().withoutCopyCount(), true);
         publish(anna, 2);
@@ -439,9 +440,9 @@ class ArtifactsTest {
     @Test
     void listsVersionsAndSearchesArtifacts() throws Exception {
         for (int seed = 1; seed <= 3; seed++) publish(anna, seed);
-        ben.publish(PushTarget.parse("Game build+1"), tree(4), BODY, 9, 1, "", Map.of());
+        ben.moves().publish(PushTarget.parse("Game build+1"), tree(4), BODY, 9, 1, "", Map.of());
 
-        assertThat(ben.versions(Reference.parse("model"), 2))
+        assertThat(ben.lookup().versions(Reference.parse("model"), 2))
                 .extracting(ArtifactVersion::number)
                 .containsExactly(3L, 2L);
         assertThat(search(null, null, 10))
@@ -460,25 +461,25 @@ class ArtifactsTest {
         publish(anna, 2);
         Reference model = reference("anna/model");
 
-        assertFails(Kind.INTEGRITY, "wrong-version", () -> ben.accept(reference("anna/model:stable"), first));
-        assertFails(Kind.INTEGRITY, "wrong-version", () -> ben.accept(reference("ben/model"), first));
-        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.accept(model, first.withSignature("AAAA")));
-        assertThat(ben.accept(model, lastMove()).number()).isEqualTo(2);
-        assertFails(Kind.INTEGRITY, "tag-replayed", () -> ben.accept(model, first));
+        assertFails(Kind.INTEGRITY, "wrong-version", () -> ben.lookup().accept(reference("anna/model:stable"), first));
+        assertFails(Kind.INTEGRITY, "wrong-version", () -> ben.lookup().accept(reference("ben/model"), first));
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.lookup().accept(model, first.withSignature("AAAA")));
+        assertThat(ben.lookup().accept(model, lastMove()).number()).isEqualTo(2);
+        assertFails(Kind.INTEGRITY, "tag-replayed", () -> ben.lookup().accept(model, first));
     }
 
     @Test
     void anOwnerIsPinnedBeforeItsFirstVersion() throws Exception {
-        assertThat(ben.pinOwner(new PeerName("anna"))).isEqualTo(annasKey.key());
+        assertThat(ben.lookup().pinOwner(new PeerName("anna"))).isEqualTo(annasKey.key());
         assertThat(pinnedByBen()).contains(annasKey.key());
 
-        assertFails(Kind.NOT_FOUND, "unknown-peer", () -> ben.pinOwner(new PeerName("nobody")));
+        assertFails(Kind.NOT_FOUND, "unknown-peer", () -> ben.lookup().pinOwner(new PeerName("nobody")));
         agents.knownPeers("anna")
                 .pin(
                         FakeTracker.TRACKER_ID,
                         new PeerName("ben"),
                         TestSigner.fresh().key());
-        assertFails(Kind.INTEGRITY, "key-changed", () -> anna.pinOwner(new PeerName("ben")));
+        assertFails(Kind.INTEGRITY, "key-changed", () -> anna.lookup().pinOwner(new PeerName("ben")));
     }
 
     @Test
@@ -518,15 +519,15 @@ class ArtifactsTest {
     }
 
     private ResolvedVersion resolve(String reference) throws AgentException, IOException {
-        return ben.resolve(Reference.parse(reference));
+        return ben.lookup().resolve(Reference.parse(reference));
     }
 
     private static PublishedVersion publish(Artifacts owner, int seed) throws AgentException, IOException {
-        return owner.publish(MODEL, tree(seed), BODY, 9, 1, "", Map.of());
+        return owner.moves().publish(MODEL, tree(seed), BODY, 9, 1, "", Map.of());
     }
 
     private PublishedVersion publishAs(String tag, int seed) throws AgentException, IOException {
-        return anna.publish(PushTarget.parse("model:" + tag), tree(seed), BODY, 9, 1, "", Map.of());
+        return anna.moves().publish(PushTarget.parse("model:" + tag), tree(seed), BODY, 9, 1, "", Map.of());
     }
 
     private static Reference reference(String text) {

@@ -57,7 +57,7 @@ class MovesTest {
         assertThat(signed()).isEqualTo(Map.of("canary", "10%", "previous", "1"));
 
         phase("released");
-        anna.tag(Reference.parse("model:v2"), LATEST);
+        anna.moves().tag(Reference.parse("model:v2"), LATEST);
         assertThat(signed()).isEqualTo(Map.of("previous", "3"));
     }
 
@@ -108,7 +108,7 @@ class MovesTest {
         rollBack();
         push(3, Strategy.NONE);
         push(4, Strategy.NONE);
-        anna.remove(Reference.parse("model:v3"), false);
+        anna.removals().remove(Reference.parse("model:v3"), false);
 
         assertThat(rollBack()).isOne();
     }
@@ -117,7 +117,7 @@ class MovesTest {
     void aRollbackWithAStrategyCanHaltAndIsNotUndoneByRepeatingIt() throws Exception {
         push(2, Strategy.NONE);
 
-        anna.rollBack(MODEL, LATEST, CANARY, false);
+        anna.moves().rollBack(MODEL, LATEST, CANARY, false);
 
         assertThat(signed()).isEqualTo(Map.of("canary", "10%", "rollback", "true"));
         assertThat(assertFails(Kind.FAILED, "no-previous-version", this::rollBack))
@@ -150,7 +150,7 @@ class MovesTest {
     void aVersionStaysRolledBackIfTheRollbackFails() throws Exception {
         push(2, Strategy.NONE);
         tracker.rollouts.outcome(
-                anna.rollBack(MODEL, LATEST, Strategy.NONE, false).counter(), "failed");
+                anna.moves().rollBack(MODEL, LATEST, Strategy.NONE, false).counter(), "failed");
 
         push(3, CANARY);
 
@@ -162,10 +162,10 @@ class MovesTest {
     void aRollbackAlsoUndoesEarlierMovesToItsVersionUntilThatIsTaggedAgain() throws Exception {
         push(2, Strategy.NONE);
         push(3, Strategy.NONE);
-        anna.tag(Reference.parse("model:v2"), LATEST);
+        anna.moves().tag(Reference.parse("model:v2"), LATEST);
         assertThat(List.of(rollBack(), goFurther())).containsExactly(3L, 1L);
 
-        anna.tag(Reference.parse("model:v2"), LATEST);
+        anna.moves().tag(Reference.parse("model:v2"), LATEST);
         push(4, Strategy.NONE);
         assertThat(rollBack()).isEqualTo(2);
     }
@@ -174,7 +174,7 @@ class MovesTest {
     void aHaltedRollbackResolvesToItsTargetAlsoWithoutTheTracker() throws Exception {
         Artifacts ben = agents.agent("ben");
         push(2, Strategy.NONE);
-        anna.rollBack(MODEL, LATEST, CANARY, false);
+        anna.moves().rollBack(MODEL, LATEST, CANARY, false);
         phase("halted");
 
         assertResolves(ben, 1, null);
@@ -237,7 +237,7 @@ class MovesTest {
 
         assertThat(push(2, CANARY).counter()).isEqualTo(counter);
         assertThat(push(2, Strategy.NONE).counter()).isEqualTo(counter);
-        assertThat(anna.tag(MODEL, LATEST).moved()).isFalse();
+        assertThat(anna.moves().tag(MODEL, LATEST).moved()).isFalse();
 
         assertThat(push(2, new Strategy("50%", false)).moved()).isTrue();
         assertThat(signed()).isEqualTo(Map.of("canary", "50%", "previous", "1"));
@@ -251,7 +251,8 @@ class MovesTest {
         push(2, CANARY);
         phase("halted");
 
-        assertThat(anna.startRollout(MODEL, LATEST, Strategy.NONE).moved()).isTrue();
+        assertThat(anna.moves().startRollout(MODEL, LATEST, Strategy.NONE).moved())
+                .isTrue();
 
         assertThat(signed()).isEqualTo(Map.of("previous", "1"));
     }
@@ -263,7 +264,10 @@ class MovesTest {
         phase("halted");
 
         assertResolves(ben, 1, 2L);
-        assertThat(ben.resolve(Reference.parse("anna/model:v2")).version().number())
+        assertThat(ben.lookup()
+                        .resolve(Reference.parse("anna/model:v2"))
+                        .version()
+                        .number())
                 .isEqualTo(2);
         tracker.away(true);
         assertResolves(ben, 1, 2L);
@@ -282,16 +286,22 @@ class MovesTest {
         phase("halted");
         tracker.artifacts.tamperWithTag("anna", "model", "attributes", Map.of("canary", "10%", "previous", "1"));
 
-        assertFails(Kind.INTEGRITY, "bad-signature", () -> agents.agent("ben").resolve(MODEL));
+        assertFails(
+                Kind.INTEGRITY,
+                "bad-signature",
+                () -> agents.agent("ben").lookup().resolve(MODEL));
     }
 
     @Test
     void aHaltedTagWithoutAPreviousVersionNamesItsOwn() throws Exception {
         push(2, CANARY);
         phase("halted");
-        anna.remove(Reference.parse("model:v1"), false);
+        anna.removals().remove(Reference.parse("model:v1"), false);
 
-        assertThat(assertFails(Kind.FAILED, "rollout-halted", () -> anna.resolve(MODEL))
+        assertThat(assertFails(
+                                Kind.FAILED,
+                                "rollout-halted",
+                                () -> anna.lookup().resolve(MODEL))
                         .advice()
                         .text())
                 .endsWith("anna/model:v2");
@@ -330,16 +340,16 @@ class MovesTest {
         long failed = push(2, CANARY).counter();
         push(3, CANARY);
 
-        assertFails(Kind.FAILED, "rollout-superseded", () -> anna.undoMove(MODEL, LATEST, failed));
+        assertFails(Kind.FAILED, "rollout-superseded", () -> anna.moves().undoMove(MODEL, LATEST, failed));
         assertResolves(anna, 3, null);
     }
 
     @Test
     void anUndoSignsTheLowestFreeCounterSoThatTheTrackerRefusesItAfterAConcurrentMove() throws Exception {
         long failed = push(2, CANARY).counter();
-        long last = anna.tag(MODEL, new Reference.Tag("other")).counter();
+        long last = anna.moves().tag(MODEL, new Reference.Tag("other")).counter();
 
-        assertThat(anna.undoMove(MODEL, LATEST, failed).counter()).isEqualTo(last + 1);
+        assertThat(anna.moves().undoMove(MODEL, LATEST, failed).counter()).isEqualTo(last + 1);
         assertResolves(anna, 1, null);
     }
 
@@ -375,24 +385,30 @@ class MovesTest {
         push(2, Strategy.NONE);
         push(3, CANARY);
         phase("canary");
-        anna.remove(Reference.parse("anna/model:v2"), false);
+        anna.removals().remove(Reference.parse("anna/model:v2"), false);
         assertThat(released(anna)).isOne();
 
-        anna.startRollout(Reference.parse("anna/model:v1"), LATEST, CANARY);
+        anna.moves().startRollout(Reference.parse("anna/model:v1"), LATEST, CANARY);
         assertThat(signed()).doesNotContainKey("previous");
         assertThat(released(anna)).isOne();
     }
 
     private static long released(Artifacts agent) throws AgentException, IOException {
-        return agent.resolve(MODEL, TagReading.RELEASED).version().number();
+        return agent.lookup().resolve(MODEL, TagReading.RELEASED).version().number();
     }
 
     private long rollBack() throws AgentException, IOException {
-        return anna.rollBack(MODEL, LATEST, Strategy.NONE, false).version().number();
+        return anna.moves()
+                .rollBack(MODEL, LATEST, Strategy.NONE, false)
+                .version()
+                .number();
     }
 
     private long goFurther() throws AgentException, IOException {
-        return anna.rollBack(MODEL, LATEST, Strategy.NONE, true).version().number();
+        return anna.moves()
+                .rollBack(MODEL, LATEST, Strategy.NONE, true)
+                .version()
+                .number();
     }
 
     private void phase(String phase) {
@@ -404,7 +420,7 @@ class MovesTest {
     }
 
     private static void assertResolves(Artifacts agent, long number, Long halted) throws AgentException, IOException {
-        ResolvedVersion resolved = agent.resolve(MODEL);
+        ResolvedVersion resolved = agent.lookup().resolve(MODEL);
         assertThat(resolved.version().number()).isEqualTo(number);
         assertThat(resolved.halted()).isEqualTo(halted);
     }

@@ -87,7 +87,7 @@ class SuccessionRulesTest {
 
     @Test
     void aPinMovesNeitherBackNorToASecondSuccessorEvenWithAFingerprint() throws Exception {
-        ben.requireFingerprints(Map.of(ANNA, Fingerprint.of(FIRST.key())));
+        ben.lookup().requireFingerprints(Map.of(ANNA, Fingerprint.of(FIRST.key())));
         offer(link(FIRST, SECOND, 2, 20));
         accept(SECOND, 3, 30);
 
@@ -135,20 +135,22 @@ class SuccessionRulesTest {
         assertRefused("tag-replayed", FIRST, 1, 10);
         accept(SECOND, 2, 21);
 
-        assertThat(ben.lastVerified(ANNA, MODEL.name(), TagReading.NEWEST).values())
+        assertThat(ben.lookup()
+                        .lastVerified(ANNA, MODEL.name(), TagReading.NEWEST)
+                        .values())
                 .extracting(ArtifactVersion::number)
                 .containsOnly(2L);
     }
 
     @Test
     void aFormerKeysListOfWritersGivesNoRights() throws Exception {
-        agents.agent("anna", FIRST, "anna").addWriterKey(MODEL, new PeerName("ci"), THIRD.key());
+        agents.agent("anna", FIRST, "anna").writers().addKey(MODEL, new PeerName("ci"), THIRD.key());
         offer(link(FIRST, SECOND, 2, 20));
 
         assertFails(
                 AgentException.Kind.FAILED,
                 "writers-pending",
-                () -> ben.accept(MODEL, move(THIRD, 3, 30, Map.of(SignedWriters.ATTRIBUTE, "ci"))));
+                () -> ben.lookup().accept(MODEL, move(THIRD, 3, 30, Map.of(SignedWriters.ATTRIBUTE, "ci"))));
     }
 
     @Test
@@ -172,7 +174,7 @@ class SuccessionRulesTest {
     }
 
     private void accept(Signer signer, int number, long counter) throws AgentException, IOException {
-        ben.accept(MODEL, move(signer, number, counter, Map.of()));
+        ben.lookup().accept(MODEL, move(signer, number, counter, Map.of()));
     }
 
     private void assertRefused(String code, Signer signer, int number, long counter) {

@@ -48,7 +48,7 @@ class WritersTest {
         anna = agents.agent("anna", annasKey, "anna");
         ci = agents.agent("ci", cisKey, "ci");
         ben = agents.agent("ben");
-        assertThat(anna.addWriter(MODEL, CI).changed()).isTrue();
+        assertThat(anna.writers().add(MODEL, CI).changed()).isTrue();
     }
 
     @AfterEach
@@ -61,15 +61,21 @@ class WritersTest {
         assertThat(push(ci, 1).version().reference()).isEqualTo("anna/model:v1");
         assertThat(push(anna, 1).moved()).isFalse();
         push(anna, 2);
-        assertThat(ci.rollBack(MODEL, Reference.Tag.LATEST, Strategy.NONE, false)
+        assertThat(ci.moves()
+                        .rollBack(MODEL, Reference.Tag.LATEST, Strategy.NONE, false)
                         .moved())
                 .isTrue();
-        ci.tag(Reference.parse("anna/model:v2"), new Reference.Tag("stable"));
+        ci.moves().tag(Reference.parse("anna/model:v2"), new Reference.Tag("stable"));
 
-        assertThat(ben.accept(MODEL, lastMove()).number()).isOne();
-        assertThat(ben.resolve(Reference.parse("anna/model:stable")).version().number())
+        assertThat(ben.lookup().accept(MODEL, lastMove()).number()).isOne();
+        assertThat(ben.lookup()
+                        .resolve(Reference.parse("anna/model:stable"))
+                        .version()
+                        .number())
                 .isEqualTo(2);
-        assertThat(ben.versions(MODEL, 9)).extracting(ArtifactVersion::pushedBy).containsExactly("anna", "ci");
+        assertThat(ben.lookup().versions(MODEL, 9))
+                .extracting(ArtifactVersion::pushedBy)
+                .containsExactly("anna", "ci");
         assertThat(agents.knownPeers("ben").keyOf(FakeTracker.TRACKER_ID, new PeerName("anna")))
                 .contains(annasKey.key());
     }
@@ -82,11 +88,11 @@ class WritersTest {
                         .advice()
                         .text())
                 .endsWith("fileswarm writers model add ben");
-        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ci.remove(MODEL, true));
-        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ci.untag(MODEL, Reference.Tag.LATEST));
-        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ci.addWriter(MODEL, new PeerName("ben")));
-        assertFails(Kind.USAGE, "yourself", () -> anna.addWriter(MODEL, new PeerName("anna")));
-        assertFails(Kind.NOT_FOUND, "writer-not-found", () -> anna.removeWriter(MODEL, new PeerName("ben")));
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ci.removals().remove(MODEL, true));
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ci.removals().untag(MODEL, Reference.Tag.LATEST));
+        assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> ci.writers().add(MODEL, new PeerName("ben")));
+        assertFails(Kind.USAGE, "yourself", () -> anna.writers().add(MODEL, new PeerName("anna")));
+        assertFails(Kind.NOT_FOUND, "writer-not-found", () -> anna.writers().remove(MODEL, new PeerName("ben")));
     }
 
     @Test
@@ -94,17 +100,19 @@ class WritersTest {
         push(ci, 1);
         SignedTag earlier = lastMove();
 
-        assertThat(anna.removeWriter(MODEL, CI).changed()).isTrue();
+        assertThat(anna.writers().remove(MODEL, CI).changed()).isTrue();
 
-        assertThat(anna.removeWriter(MODEL, CI).changed()).isFalse();
-        assertThat(ben.resolve(MODEL).version().number()).isOne();
+        assertThat(anna.writers().remove(MODEL, CI).changed()).isFalse();
+        assertThat(ben.lookup().resolve(MODEL).version().number()).isOne();
         assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> push(ci, 2));
         assertRefused("not-a-writer", move(earlier.counter() + 1, "ci", cisKey, earlier.version()));
         assertRefused("not-a-writer", move(earlier.counter(), "ci", cisKey, version(2, "ci", cisKey)));
 
-        assertThat(anna.addWriter(MODEL, CI).changed()).isTrue();
+        assertThat(anna.writers().add(MODEL, CI).changed()).isTrue();
         assertThat(push(ci, 2).created()).isTrue();
-        assertThat(ben.writers(MODEL)).extracting(ArtifactWriter::removed).containsExactly(false);
+        assertThat(ben.writers().list(MODEL))
+                .extracting(ArtifactWriter::removed)
+                .containsExactly(false);
     }
 
     @Test
@@ -112,8 +120,8 @@ class WritersTest {
         push(ci, 1);
         push(ci, 2);
         SignedTag last = lastMove();
-        anna.removeWriter(MODEL, CI);
-        ben.accept(MODEL, last);
+        anna.writers().remove(MODEL, CI);
+        ben.lookup().accept(MODEL, last);
 
         assertRefused("tag-replayed", move(last.counter(), "ci", cisKey, version(1, "ci", cisKey)));
     }
@@ -131,20 +139,22 @@ class WritersTest {
     void aReplayedListDoesNotRestoreARemovedWriter() throws Exception {
         push(ci, 1);
         Map<String, Object> older = tracker.artifacts.writers("anna", "model");
-        anna.removeWriter(MODEL, CI);
-        ben.resolve(MODEL);
+        anna.writers().remove(MODEL, CI);
+        ben.lookup().resolve(MODEL);
 
         tracker.artifacts.setWriters("anna", "model", older);
         push(ci, 2); // has not seen its removal
 
-        assertFails(Kind.INTEGRITY, "not-a-writer", () -> ben.resolve(MODEL));
-        assertThat(ben.versions(MODEL, 9)).extracting(ArtifactVersion::number).containsExactly(1L);
-        assertThat(ben.tags(MODEL)).isEmpty();
+        assertFails(Kind.INTEGRITY, "not-a-writer", () -> ben.lookup().resolve(MODEL));
+        assertThat(ben.lookup().versions(MODEL, 9))
+                .extracting(ArtifactVersion::number)
+                .containsExactly(1L);
+        assertThat(ben.lookup().tags(MODEL)).isEmpty();
 
-        anna.removeWriter(MODEL, CI);
+        anna.writers().remove(MODEL, CI);
         assertFails(Kind.NOT_ALLOWED, "not-allowed", () -> push(ci, 3));
         assertThat(push(anna, 2).created()).isTrue();
-        assertThat(ben.resolve(MODEL).version().reference()).isEqualTo("anna/model:v3");
+        assertThat(ben.lookup().resolve(MODEL).version().reference()).isEqualTo("anna/model:v3");
     }
 
     @Test
@@ -153,13 +163,13 @@ class WritersTest {
         Map<String, Object> list = tracker.artifacts.writers("anna", "model");
 
         tracker.artifacts.setWriters("anna", "other", list);
-        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.writers(Reference.parse("anna/other")));
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.writers().list(Reference.parse("anna/other")));
 
         list.put(
                 "writers",
                 List.of(Map.of("name", "ci", "key", TestSigner.fresh().key().toString())));
         tracker.artifacts.setWriters("anna", "model", list);
-        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.resolve(MODEL));
+        assertFails(Kind.INTEGRITY, "bad-signature", () -> ben.lookup().resolve(MODEL));
     }
 
     @Test
@@ -171,7 +181,7 @@ class WritersTest {
                         new PeerName("anna"),
                         TestSigner.fresh().key());
 
-        assertFails(Kind.INTEGRITY, "key-changed", () -> ben.resolve(MODEL));
+        assertFails(Kind.INTEGRITY, "key-changed", () -> ben.lookup().resolve(MODEL));
     }
 
     private static PublishedVersion push(Artifacts agent, int seed) throws AgentException, IOException {
@@ -185,7 +195,7 @@ class WritersTest {
     }
 
     private void assertRefused(String code, SignedTag move) {
-        assertFails(Kind.INTEGRITY, code, () -> ben.accept(MODEL, move));
+        assertFails(Kind.INTEGRITY, code, () -> ben.lookup().accept(MODEL, move));
     }
 
     private static SignedTag move(long counter, String writer, TestSigner key, SignedVersion version) {

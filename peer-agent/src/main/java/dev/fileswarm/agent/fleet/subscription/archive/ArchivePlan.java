@@ -56,7 +56,7 @@ record ArchivePlan(
         Reference artifact = tags.keySet().iterator().next();
         // The assignments may lack a tag, as when an earlier tracker of the cluster has answered.
         if (subscription.followedTag().isEmpty())
-            context.artifacts().tags(artifact).forEach(tag -> required.add(tag.version()));
+            context.artifacts().lookup().tags(artifact).forEach(tag -> required.add(tag.version()));
         others.addAll(required);
 
         int keep = subscription.keep();
@@ -81,6 +81,7 @@ record ArchivePlan(
             throws AgentException, IOException {
         try {
             return Optional.of(context.artifacts()
+                    .lookup()
                     .resolve(artifact.withSelector(new Reference.Version(number)))
                     .version());
         } catch (AgentException e) {

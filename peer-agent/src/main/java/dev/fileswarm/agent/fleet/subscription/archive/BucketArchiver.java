@@ -109,7 +109,7 @@ final class BucketArchiver extends Archiver {
             moves.add(new BucketArchive.Tag(
                     move,
                     plan.waysBack().getOrDefault(entry.getKey(), List.of()),
-                    context.artifacts().ownerKeys(move.version())));
+                    context.artifacts().lookup().ownerKeys(move.version())));
         }
         if (moves.size() < tags.size()) return Duration.ZERO; // a tag has moved meanwhile
         showContents(bucket, plan);
@@ -181,7 +181,7 @@ final class BucketArchiver extends Archiver {
             if (!bucket.isOnDisk(version)) {
                 // A repair starts by copying the intact part from the bucket, which is in vain without a source for the
                 // rest.
-                if (damage.isPresent() && !context.artifacts().isHeldElsewhere(version)) throw damage.get();
+                if (damage.isPresent() && !context.artifacts().lookup().isHeldElsewhere(version)) throw damage.get();
                 download(version, lacking(bucket, plan), downloader);
             }
             upload(version, bucket, downloader);
@@ -228,10 +228,10 @@ final class BucketArchiver extends Archiver {
                 downloader.run(listener -> indexes.fetchCutList(version, downloader.options(), listener));
         context.downloadSlots().acquire();
         try {
-            SignedVersion signed = context.artifacts().signed(version);
+            SignedVersion signed = context.artifacts().lookup().signed(version);
             bucket.upload(
                     signed,
-                    context.artifacts().writersBehind(signed).orElse(null),
+                    context.artifacts().lookup().writersBehind(signed).orElse(null),
                     index,
                     cutList,
                     doneBytes -> activity.showDownload(uploading(doneBytes, version.size())));

@@ -96,7 +96,7 @@ public final class Inventory {
 
     private void resolve(Reference version) {
         try {
-            artifacts.resolve(version);
+            artifacts.lookup().resolve(version);
         } catch (AgentException | IOException | UncheckedIOException e) {
             log.info("cannot read the record of {}: {}", version, e.getMessage());
             if (e instanceof AgentException refusal

@@ -23,7 +23,7 @@ import dev.fileswarm.agent.service.FetchTarget;
 import dev.fileswarm.agent.service.KeptFileDamagedException;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.TreeRequest;
-import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.artifact.VersionLookup;
 import dev.fileswarm.agent.tracker.Announcer;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
@@ -58,7 +58,7 @@ public final class VersionStore {
     private final SubscribedFolder folder;
     private final Subscription subscription;
     private final TreeAccess trees;
-    private final Artifacts artifacts;
+    private final VersionLookup lookup;
     private final ContentCheck contents;
     private final Inventory inventory;
 
@@ -66,13 +66,13 @@ public final class VersionStore {
             SubscribedFolder folder,
             Subscription subscription,
             TreeAccess trees,
-            Artifacts artifacts,
+            VersionLookup lookup,
             ContentCheck contents,
             Inventory inventory) {
         this.folder = folder;
         this.subscription = subscription;
         this.trees = trees;
-        this.artifacts = artifacts;
+        this.lookup = lookup;
         this.contents = contents;
         this.inventory = inventory;
     }
@@ -184,7 +184,7 @@ public final class VersionStore {
     /** The versions that may have files of this one: itself, then the nearest of which a whole copy is online. */
     List<ArtifactVersion> sourcesFor(Version version) throws IOException {
         try {
-            return artifacts.versions(Reference.parse(folder.state().artifact()), MAX_LISTED_VERSIONS).stream()
+            return lookup.versions(Reference.parse(folder.state().artifact()), MAX_LISTED_VERSIONS).stream()
                     .filter(other -> other.number() == version.number() || !Objects.equals(other.completeCopies(), 0))
                     .filter(other -> subscription.maxBytes() == null || other.size() <= subscription.maxBytes())
                     .sorted(Comparator.comparingLong(other -> Math.abs(other.number() - version.number())))

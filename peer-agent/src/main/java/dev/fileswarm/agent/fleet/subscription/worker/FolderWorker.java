@@ -169,7 +169,13 @@ public abstract class FolderWorker {
         return new KeptVersions(
                 folder,
                 subscription,
-                new VersionStore(folder, subscription, context.trees(), context.artifacts(), contents, inventory),
+                new VersionStore(
+                        folder,
+                        subscription,
+                        context.trees(),
+                        context.artifacts().lookup(),
+                        contents,
+                        inventory),
                 context.holds(),
                 activity,
                 context.notices());

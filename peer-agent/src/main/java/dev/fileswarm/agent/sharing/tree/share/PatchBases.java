@@ -27,8 +27,10 @@ public record PatchBases(Artifacts artifacts, HeldTrees held, IndexSource indexe
     /** The version that the tag points to; empty before its first push. */
     Optional<ArtifactVersion> formerVersion(PushTarget target) throws AgentException, IOException {
         try {
-            return Optional.of(
-                    artifacts.resolve(artifacts.withOwner(target.reference())).version());
+            return Optional.of(artifacts
+                    .lookup()
+                    .resolve(artifacts.withOwner(target.reference()))
+                    .version());
         } catch (AgentException e) {
             if (e.kind() == AgentException.Kind.NOT_FOUND) return Optional.empty();
             throw e;

@@ -80,7 +80,7 @@ public final class TreePublisher {
         PushTarget target = parseTarget(request.name()).withStrategy(request.strategy());
         ScanOptions listing = scanOptions(request.exclude(), request.links()).withRehash(request.rehash());
         Path source = resolveSource(Path.of(request.path()));
-        artifacts.requireWritable(target);
+        artifacts.moves().requireWritable(target);
         Optional<String> salt = artifacts.readers().saltForPush(target.reference());
         CopyFolder folder = trees.createFolder(salt.isPresent());
         boolean isAdded = false;
@@ -114,14 +114,16 @@ public final class TreePublisher {
             PublishedVersion published;
             // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
             try (Library.Registration _ = trees.expect(scan.body())) {
-                published = artifacts.publish(
-                        target,
-                        scan.id().toString(),
-                        scan.body(),
-                        summary.totalFileBytes(),
-                        summary.fileCount(),
-                        request.message(),
-                        attributes);
+                published = artifacts
+                        .moves()
+                        .publish(
+                                target,
+                                scan.id().toString(),
+                                scan.body(),
+                                summary.totalFileBytes(),
+                                summary.fileCount(),
+                                request.message(),
+                                attributes);
                 if (!published.created()) keepSignedPatch(published.version(), folder);
                 // Moved only now, because a failed push deletes its snapshot.
                 if (isMoved) moveToSnapshot(source, folder);

@@ -5,7 +5,7 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.OldVersion;
 import dev.fileswarm.agent.service.PruneReport;
-import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.artifact.Removals;
 import dev.fileswarm.agent.tracker.SignedVersion;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -15,33 +15,33 @@ import java.util.function.Supplier;
 /** Removes versions, and frees this machine's copies of them. Thread-safe. */
 public final class TreeRemover {
     private final SharedTrees trees;
-    private final Artifacts artifacts;
+    private final Removals removals;
     private final Supplier<List<ActiveUpload>> uploads;
 
-    public TreeRemover(SharedTrees trees, Artifacts artifacts, Supplier<List<ActiveUpload>> uploads) {
+    public TreeRemover(SharedTrees trees, Removals removals, Supplier<List<ActiveUpload>> uploads) {
         this.trees = trees;
-        this.artifacts = artifacts;
+        this.removals = removals;
         this.uploads = uploads;
     }
 
-    /** Removes a version or an artifact as {@link Artifacts#remove} does, and stops serving it. Returns its reference. */
-    public String remove(Reference reference, boolean untag) throws AgentException {
-        String removed = artifacts.remove(reference, untag).toString();
+    /** Removes a version or an artifact as {@link Removals#remove} does, and stops serving it. Returns its reference. */
+    public String remove(Reference reference, boolean untag) throws AgentException, IOException {
+        String removed = removals.remove(reference, untag).toString();
         trees.withdraw(List.of(removed));
         return removed;
     }
 
     /** Fails unless this machine owns the artifact. */
     public List<OldVersion> oldVersions(Reference artifact, int keep) throws AgentException, IOException {
-        return artifacts.oldVersions(artifact, keep, uploads.get());
+        return removals.oldVersions(artifact, keep, uploads.get());
     }
 
     /** Frees the old versions that are not needed. Synchronized, so that concurrent pushes do not remove a version twice. */
     public synchronized PruneReport prune(Reference artifact, int keep) throws AgentException, IOException {
-        boolean isOwn = artifacts.isOwn(artifact);
+        boolean isOwn = removals.isOwn(artifact);
         List<OldVersion> old = isOwn
                 ? oldVersions(artifact, keep)
-                : artifacts.oldVersionsAmong(artifact, keep, this::wasPushedHere, uploads.get());
+                : removals.oldVersionsAmong(artifact, keep, this::wasPushedHere, uploads.get());
         List<OldVersion> unneeded =
                 old.stream().filter(version -> version.neededFor() == null).toList();
         for (OldVersion version : unneeded.reversed()) {

@@ -1,0 +1,171 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.PublishedVersion;
+import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.ShrinkGuard;
+import dev.fileswarm.agent.service.TagChange;
+import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
+import java.io.IOException;
+import java.util.Map;
+
+/** Publishes versions and moves tags, as the owner or a writer. A reference without an owner means this peer's artifact. Thread-safe. */
+public final class TagMoves {
+    private final ArtifactCalls calls;
+    private final TrackerClient tracker;
+    private final PeerName self;
+    private final WriteRights rights;
+    private final Resolver resolver;
+    private final GoodVersions goodVersions;
+    private final Publisher publisher;
+
+    TagMoves(
+            ArtifactCalls calls,
+            TrackerClient tracker,
+            PeerName self,
+            WriteRights rights,
+            Resolver resolver,
+            GoodVersions goodVersions,
+            Publisher publisher) {
+        this.calls = calls;
+        this.tracker = tracker;
+        this.self = self;
+        this.rights = rights;
+        this.resolver = resolver;
+        this.goodVersions = goodVersions;
+        this.publisher = publisher;
+    }
+
+    /** Fails unless this peer may push to the target with its strategy. Lets a push fail before it reads a large folder. */
+    public void requireWritable(PushTarget target) throws AgentException, IOException {
+        Reference reference = calls.withOwner(target.reference());
+        calls.explaining(reference, () -> access(reference, target.tag(), target.strategy()));
+    }
+
+    /**
+     * Publishes a tree as the next version and moves the target's tag to it. If the newest version or a tagged one has
+     * that tree, only the tag moves.
+     *
+     * @param size the sum of the file sizes in bytes
+     * @param message empty for none
+     * @param attributes optional signed fields; an existing version is reused only if it has them, the cut list aside
+     */
+    public PublishedVersion publish(
+            PushTarget target,
+            String tree,
+            ContentId body,
+            long size,
+            long files,
+            String message,
+            Map<String, String> attributes)
+            throws AgentException, IOException {
+        Reference reference = calls.withOwner(target.reference());
+        Publisher.Draft draft = new Publisher.Draft(tree, body, size, files, message, attributes);
+        // Pushing the same folder again must not release a rollout that is halted or waits for its canaries.
+        Strategy strategy = target.strategy().equals(Strategy.NONE) ? null : target.strategy();
+        return calls.change(
+                reference,
+                () -> publisher.publish(access(reference), draft, new Publisher.Move(target.tag(), strategy)));
+    }
+
+    /** Points a tag at the version that a reference names. A tag that already points there is left as it is. */
+    public TagChange tag(Reference reference, Reference.Tag tag) throws AgentException, IOException {
+        return move(calls.withOwner(reference), new Publisher.Move(tag, null));
+    }
+
+    /** Like {@link #tag}, with a strategy. It replaces another strategy for the same version until that is released. */
+    public TagChange startRollout(Reference reference, Reference.Tag tag, Strategy strategy)
+            throws AgentException, IOException {
+        Reference source = calls.withOwner(reference);
+        return calls.change(source, () -> {
+            requireWritable(new PushTarget(source.owner(), source.name(), tag, strategy));
+            return move(source, new Publisher.Move(tag, strategy));
+        });
+    }
+
+    /** Fails if moving the tag to the reference's version would delete all files or all bytes on its receivers. */
+    public void requireNotEmptying(Reference reference, Reference.Tag tag) throws AgentException, IOException {
+        Reference source = calls.withOwner(reference);
+        calls.change(source, () -> {
+            WriteAccess artifact = access(source);
+            SignedVersion next = resolver.target(artifact.owner(), artifact.name(), source.selector());
+            if (next.size() == 0) new ShrinkGuard(tracker.artifacts(), self).checkMove(next, tag);
+            return next;
+        });
+    }
+
+    /** Moves a tag back to its last good version, in batches of the same size. With {@code further}, also after a rollback. */
+    public TagChange rollBack(Reference artifact, Reference.Tag tag, Strategy strategy, boolean further)
+            throws AgentException, IOException {
+        Reference reference = calls.withOwner(artifact).withSelector(tag);
+        return calls.change(reference, () -> {
+            SignedTag current = resolver.move(calls.ownerOf(reference), reference.name(), tag);
+            Reference.Version target = !further && changesBatchOfRollback(current, strategy)
+                    ? new Reference.Version(current.version().number())
+                    : goodVersions.rollbackTarget(current, further);
+            requireWritable(new PushTarget(reference.owner(), reference.name(), tag, strategy));
+            return move(
+                    reference.withSelector(target),
+                    Publisher.Move.back(tag, strategy.keepingBatchOf(current.attributes())));
+        });
+    }
+
+    /** Rolls back the move with this counter. Never replaces a later move, even a concurrent one of another machine. */
+    public TagChange undoMove(Reference artifact, Reference.Tag tag, long counter) throws AgentException, IOException {
+        Reference reference = calls.withOwner(artifact).withSelector(tag);
+        return calls.change(reference, () -> {
+            SignedTag current = resolver.move(calls.ownerOf(reference), reference.name(), tag);
+            if (current.counter() != counter) throw movedAgain(reference);
+            SignedVersion target = resolver.target(
+                    calls.ownerOf(reference),
+                    reference.name(),
+                    goodVersions.rollbackTarget(current, /* further= */ false));
+            return publisher.undo(access(reference), current, target).orElseThrow(() -> movedAgain(reference));
+        });
+    }
+
+    private static AgentException movedAgain(Reference tag) {
+        return new AgentException(
+                ErrorCode.ROLLOUT_SUPERSEDED,
+                tag + " has moved again",
+                Advice.of("see the new rollout: ").command("rollout status " + ShellWord.of(tag)));
+    }
+
+    private boolean changesBatchOfRollback(SignedTag move, Strategy wanted) throws TrackerException {
+        return move.attributes().containsKey(MoveAttributes.ROLLBACK)
+                && wanted.batch() != null
+                && !wanted.batch()
+                        .equals(Strategy.NONE.keepingBatchOf(move.attributes()).batch())
+                && new Phases(tracker.rollouts()).of(move) == Phases.Phase.GATED;
+    }
+
+    private TagChange move(Reference source, Publisher.Move move) throws AgentException, IOException {
+        return calls.change(source, () -> {
+            WriteAccess artifact = access(source);
+            SignedVersion version = resolver.target(artifact.owner(), artifact.name(), source.selector());
+            return publisher.tag(artifact, version, move);
+        });
+    }
+
+    private WriteAccess access(Reference artifact, Reference.Tag tag, Strategy strategy)
+            throws AgentException, IOException {
+        WriteAccess access = access(artifact);
+        new StrategyCheck(tracker).require(strategy, access, tag);
+        return access;
+    }
+
+    private WriteAccess access(Reference artifact) throws AgentException, IOException {
+        return rights.require(calls.ownerOf(artifact), artifact.name());
+    }
+}
