@@ -112,9 +112,9 @@ record DownloadServices(
                 access,
                 log::say));
         network.feed().listen(artifacts.grants());
-        network.feed().listen(subscriptions);
+        network.feed().listen(subscriptions.events());
         network.feed().listen(network.connectivity());
-        artifacts.grants().onChange(_ -> subscriptions.on(new FeedEvent.ReadersChanged()));
+        artifacts.grants().onChange(_ -> subscriptions.events().on(new FeedEvent.ReadersChanged()));
 
         Gateways.Parts parts = new Gateways.Parts(
                 network.tracker(),

@@ -53,7 +53,7 @@ class SubscribedVersionsTest extends SubscriberFixture {
     void a_folder_whose_first_switch_was_interrupted_is_not_called_empty_while_the_tracker_is_down() throws Exception {
         subscribe(2, "echo started >>../runs; sleep 60");
         Subscription subscription = ben().list().getFirst().subscription();
-        assertThat(agents.agent("ben").subscriptions().awaitWhyEmpty(subscription))
+        assertThat(agents.agent("ben").subscriptions().statuses().awaitWhyEmpty(subscription))
                 .isPresent();
         push("one");
         tracker.release(APP);
@@ -62,7 +62,7 @@ class SubscribedVersionsTest extends SubscriberFixture {
         agents.tracker.away(true);
         restartBen();
 
-        assertThat(agents.agent("ben").subscriptions().awaitWhyEmpty(subscription))
+        assertThat(agents.agent("ben").subscriptions().statuses().awaitWhyEmpty(subscription))
                 .isEmpty();
     }
 

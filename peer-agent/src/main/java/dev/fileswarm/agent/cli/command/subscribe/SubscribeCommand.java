@@ -13,7 +13,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
-import dev.fileswarm.agent.fleet.subscription.Subscriptions;
+import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BucketAccess;
 import dev.fileswarm.agent.service.Subscription;
@@ -185,7 +185,7 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
         if (subscription.monitorsHealth() && subscription.pattern().name() != null)
             serving.requireRunnable(subscription.folderPath().resolve("current"), surroundings());
         if (runsAgent()) {
-            if (subscription.bucket().isEmpty()) Subscriptions.requireFolder(subscription);
+            if (subscription.bucket().isEmpty()) SubscribedFolder.prepare(subscription);
             return runAgent(member().requireName().value(), null);
         }
         SubscriptionsService subscriptions = agent().subscriptions();
@@ -217,6 +217,7 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
     protected void started(Agent agent) throws InterruptedException {
         Subscription subscription = subscription();
         agent.subscriptions()
+                .statuses()
                 .awaitWhyEmpty(subscription)
                 .map(Advice.of("waiting for a version of " + subscription.reference() + ": ")::and)
                 .ifPresent(output()::note);

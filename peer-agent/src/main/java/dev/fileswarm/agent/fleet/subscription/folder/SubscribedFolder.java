@@ -10,13 +10,16 @@ import dev.fileswarm.agent.fleet.subscription.state.FolderView;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.DiskProblems;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.FileLockInterruptionException;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessMode;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -108,6 +111,23 @@ public final class SubscribedFolder implements AutoCloseable {
             throw e;
         } catch (IOException e) {
             return true;
+        }
+    }
+
+    /** Creates a subscription's folder, and fails if the subscription cannot use it. */
+    public static void prepare(Subscription subscription) throws AgentException, IOException {
+        TagPattern pattern = subscription.pattern();
+        Path folder = subscription.folderPath();
+        try {
+            if (Files.exists(folder) && !Files.isDirectory(folder)) {
+                throw new AgentException(ErrorCode.FILE_EXISTS, folder + " is not a folder", "choose another folder");
+            }
+            if (pattern.name() != null) requireUsable(folder, pattern.owner() + "/" + pattern.name());
+            if (!Files.isDirectory(folder)) Files.createDirectories(folder);
+            folder.getFileSystem().provider().checkAccess(folder, AccessMode.WRITE);
+            if (!subscription.archive()) requireSymbolicLinks(folder);
+        } catch (FileSystemException e) {
+            throw DiskProblems.of(StoreException.of(e, "write", folder));
         }
     }
 

@@ -1,0 +1,30 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.tracker.FeedEvent;
+import dev.fileswarm.agent.tracker.FeedListener;
+
+/** The loops that keep the subscriptions and the tracker in step, and the events that wake them. */
+record TrackerLoops(TrackerSync sync, Reporter reporter, Pins pins) implements FeedListener {
+    void start() {
+        sync.loop().start();
+        sync.loop().wake();
+        reporter.loop().start();
+        pins.loop().start();
+        pins.loop().wake();
+    }
+
+    @Override
+    public void on(FeedEvent event) {
+        if (event instanceof FeedEvent.Opened || event instanceof FeedEvent.Resync) sync.reconnected();
+        if (event instanceof FeedEvent.Opened || event instanceof FeedEvent.ReadersChanged)
+            pins.loop().wake();
+        if (event instanceof FeedEvent.Assigned || event instanceof FeedEvent.ReadersChanged)
+            sync.loop().wake();
+    }
+
+    void stop() throws InterruptedException {
+        sync.loop().stop();
+        reporter.loop().stop();
+        pins.loop().stop();
+    }
+}
