@@ -11,7 +11,7 @@
     <description>Runs the packaged tracker and agent together: in the tests' JVM, and through the launcher where the process matters.</description>
 
     <properties>
-        <!-- The launcher under test. CI also names the one of an unpacked package. -->
+        <!-- The launcher under test. -->
         <launcher.executable>${project.basedir}/../fileswarm</launcher.executable>
         <!-- The launcher command that runs before the first test. Training the start-up caches takes longer than it saves here. -->
         <launcher.preparation>unpack</launcher.preparation>
@@ -161,6 +161,21 @@
                     </exclusions>
                 </dependency>
             </dependencies>
+        </profile>
+        <!-- -Dtest.package=FOLDER tests an unpacked package. The tests' own JVM is its runtime, and loads its jars. -->
+        <profile>
+            <id>package</id>
+            <activation>
+                <property>
+                    <name>test.package</name>
+                </property>
+            </activation>
+            <properties>
+                <jvm>${test.package}/runtime/bin/java</jvm>
+                <launcher.executable>${test.package}/bin/fileswarm</launcher.executable>
+                <launcher.preparation>train</launcher.preparation>
+                <launcher.jvm.options>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:-AOTReplayTraining ${test.startup.options}</launcher.jvm.options>
+            </properties>
         </profile>
         <!-- Runs the programs as users do: as processes, with start-up caches and the launcher's own JVM options. -->
         <profile>

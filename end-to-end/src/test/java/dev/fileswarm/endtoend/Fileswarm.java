@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -35,7 +36,12 @@ final class Fileswarm {
             Path.of(System.getProperty("fileswarm.launcher")).normalize().getParent();
 
     /** The checkout's launcher, or a package's. */
-    private static final Path LAUNCHER = prepared(Path.of(System.getProperty("fileswarm.executable")));
+    static final Path LAUNCHER = prepared(Path.of(System.getProperty("fileswarm.executable")));
+
+    /** The unpacked package that is under test instead of the checkout, if there is one. */
+    static final Optional<Path> PACKAGE = Optional.of(LAUNCHER.getParent())
+            .filter(folder -> !folder.equals(CHECKOUT))
+            .map(Path::getParent);
 
     /** A test's tracker ends before the optimizing compiler pays off. The demo runs one with the launcher's options alone. */
     private static final String SHORT_LIVED_TRACKER = "-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining";

@@ -31,7 +31,7 @@ class InstallLineTest {
     static void startTracker() throws Exception {
         Path launcher = Files.writeString(
                 Files.createDirectories(folder.resolve("top/bin")).resolve("fileswarm"),
-                "#!/bin/sh\nexec '" + System.getProperty("fileswarm.launcher") + "' \"$@\"\n");
+                "#!/bin/sh\nexec '" + Fileswarm.LAUNCHER + "' \"$@\"\n");
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
         shell("tar -czf fileswarm-agent-1.0.0-linux-$(uname -m).tar.gz top", "builder");
         tracker = Fileswarm.inProcess(folder.resolve("tracker"))

@@ -21,8 +21,10 @@ import java.util.function.IntSupplier;
  * libraries that it ships with, and tests cannot reach its internals.
  */
 final class Programs {
-    private static final ClassLoader AGENT = load("peer-agent/target/fileswarm-agent.jar");
-    private static final ClassLoader TRACKER = load("tracker-service/target/fileswarm-tracker/fileswarm-tracker.jar");
+    private static final ClassLoader AGENT =
+            load("peer-agent/target/fileswarm-agent.jar", "lib/agent/fileswarm-agent.jar");
+    private static final ClassLoader TRACKER =
+            load("tracker-service/target/fileswarm-tracker/fileswarm-tracker.jar", "lib/tracker/fileswarm-tracker.jar");
 
     static {
         System.setProperty("spring.aot.enabled", "true"); // as packaging/lib/jvm/tracker.args does
@@ -84,9 +86,10 @@ final class Programs {
         return call(tracker, "start");
     }
 
-    private static ClassLoader load(String jar) {
+    private static ClassLoader load(String inCheckout, String inPackage) {
+        Path jar = Fileswarm.PACKAGE.map(top -> top.resolve(inPackage)).orElse(Fileswarm.CHECKOUT.resolve(inCheckout));
         try {
-            URL[] path = {Fileswarm.CHECKOUT.resolve(jar).toUri().toURL()};
+            URL[] path = {jar.toUri().toURL()};
             return new URLClassLoader(path, ClassLoader.getPlatformClassLoader());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

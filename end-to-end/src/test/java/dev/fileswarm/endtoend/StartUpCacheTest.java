@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,12 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(0) // records the cache that speeds up the other classes
 @Tag("slow")
 class StartUpCacheTest {
-    /** Later processes use this cache if it works, which halves their cost. It takes a tenth of the time of a full training. */
+    /** Without trained caches, later processes use this one, which halves their cost. It takes a tenth of the time of a full training. */
     @Test
-    @DisabledIfSystemProperty(
-            named = "fileswarm.preparation",
-            matches = "train",
-            disabledReason = "the trained caches are in use")
     void a_cache_named_in_the_java_options_is_recorded_and_used(Tracker tracker, @TempDir Path folder)
             throws IOException {
         Path cache = Path.of("target", "agent.aot").toAbsolutePath();
@@ -48,7 +43,7 @@ class StartUpCacheTest {
                     .run("list");
             assertThat(listed.expect(0).out()).contains("okhttp3.OkHttpClient source: shared objects file");
         }
-        Fileswarm.useAgentOptions(using);
+        if (!System.getProperty("fileswarm.preparation").equals("train")) Fileswarm.useAgentOptions(using);
     }
 
     @Test
@@ -66,7 +61,7 @@ class StartUpCacheTest {
     @EnabledIfSystemProperty(
             named = "fileswarm.preparation",
             matches = "train",
-            disabledReason = "needs the trained caches of -Plong")
+            disabledReason = "needs the trained caches of a package, or of -Plong")
     void a_command_reads_no_library_from_its_jar(@TempDir Path folder) {
         String loaded = Fileswarm.at(folder)
                 .with("FILESWARM_JAVA_OPTS", "-Xlog:class+load")

@@ -19,7 +19,6 @@ public final class RunningTracker implements AutoCloseable {
     private static final List<String> JVM_OPTIONS = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
-            "-XX:MetaspaceSize=256m",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-AOTReplayTraining",
             "-Dspring.backgroundpreinitializer.ignore=true");
@@ -55,14 +54,15 @@ public final class RunningTracker implements AutoCloseable {
         return arguments;
     }
 
-    /** These classes; or what was packaged of them, which starts faster, by {@code -Dlauncher.executable=PATH}. */
+    /** These classes, or the unpacked package of {@code -Dtest.package=FOLDER}, whose start-up cache saves most of a start. */
     private static List<String> program() {
-        String launcher = System.getProperty("launcher.executable");
-        if (launcher != null) return List.of(launcher);
+        String top = System.getProperty("test.package");
+        if (top != null) return List.of(top + "/bin/fileswarm");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of(
+                "-XX:MetaspaceSize=256m",
                 "-XX:-BytecodeVerificationRemote",
                 "-D" + AotDetector.AOT_ENABLED + "=" + AotDetector.useGeneratedArtifacts(),
                 "-cp",
