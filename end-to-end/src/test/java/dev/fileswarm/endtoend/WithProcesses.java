@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Marks a costly class that runs only when every command is a process: under {@code -Plong}, and on the archive in CI.
+ * Marks a costly class that runs only when every command is a process: under {@code -Plong}, and in CI's stage {@code launcher}.
  * {@code .ci/run} must name the class, and fails otherwise.
  */
 @Target(ElementType.TYPE)
