@@ -44,14 +44,10 @@ public enum ReleasedTracker {
         return Path.of("..", "compatibility", commit, name);
     }
 
-    /** Reads a file below the peers' folder, which is a ZIP file from the fourth release on. */
+    /** Reads a file below the peers' folder. */
     byte[] peerFile(String name) {
-        try {
-            if (compareTo(FOURTH) < 0)
-                return Files.readAllBytes(fixture("peers").resolve(name));
-            try (ZipFile zip = new ZipFile(fixture("peers.zip").toFile())) {
-                return zip.getInputStream(zip.getEntry(name)).readAllBytes();
-            }
+        try (ZipFile zip = new ZipFile(fixture("peers.zip").toFile())) {
+            return zip.getInputStream(zip.getEntry(name)).readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
