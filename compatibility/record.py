@@ -23,6 +23,7 @@ from typing import Any
 import archives
 import artifacts
 import fleet
+import models
 from bson import json_util  # type: ignore[import-not-found]
 from pymongo import MongoClient  # type: ignore[import-not-found]
 from release import Release, wait_until
@@ -126,6 +127,8 @@ def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list
         add(caller, "GET", path, without=("outdated",))
     for caller, path in archives.rest_reads() if release.has_archives else []:
         add(caller, "GET", path, without=("outdated",))
+    for caller, path in models.rest_reads() if release.has_successions else []:
+        add(caller, "GET", path, without=("outdated",))
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
     volatile = ("leaseUntil", "tableVersion", "credential", "credentialExpiresAt")
     add("ann", "POST", "/peers/ann/heartbeat", {}, without=volatile)
@@ -211,6 +214,9 @@ def main() -> None:
     (output / "help.jsonl").write_text(release.run("ann", "help", "--json"))
     peers = ["ann", "bob"]
     with release.tracker() as url:
+        if release.has_successions:
+            models.use_agents(release, url)
+            peers += models.PEERS
         if bucket:
             archives.use_agents(release, url, bucket)
             write_zip(output / "bucket.zip", bucket.objects())
@@ -225,6 +231,8 @@ def main() -> None:
         tokens = use_rest(release, url, peers)
         time.sleep(LEASE_SECONDS + 3)  # all peers are offline, so that no response depends on a lease
     copy_state(output)
+    if release.has_successions:
+        models.back_up(release, output / "tracker.backup")
     (output / "documents.json").write_text(dump_documents(release) + "\n")
     with release.tracker(int(url.rpartition(":")[2])):  # on the port that the homes know
         write_json(output / "exchanges.json", record_exchanges(release, url, tokens))

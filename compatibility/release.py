@@ -4,6 +4,7 @@ import copy
 import os
 import re
 import shlex
+import signal
 import subprocess
 import sys
 import time
@@ -23,9 +24,11 @@ def wait_until(what: str, condition: Callable[[], object]) -> None:
         time.sleep(0.2)
 
 
-def fetch(url: str) -> bytes:
+def fetch(url: str, token: str | None = None) -> bytes:
     """Reads a loopback URL, whatever proxy the environment names."""
-    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=TIMEOUT_SECONDS) as response:
+    request = urllib.request.Request(url, headers={"Authorization": f"Bearer {token}"} if token else {})
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    with opener.open(request, timeout=TIMEOUT_SECONDS) as response:
         return bytes(response.read())
 
 
@@ -41,6 +44,7 @@ class Release:
         self.has_artifacts = "/api/v1/artifacts" in contract
         self.has_readers = "/api/v1/artifacts/{owner}/{name}/readers" in contract
         self.has_archives = "/api/v1/archives/" in contract  # and attachable folders
+        self.has_successions = "/successions" in contract  # and patches, supervised servers and backups
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("FILESWARM_")}
         java = {name: value for name, value in os.environ.items() if name.startswith("FILESWARM_JAVA_")}
         self.environment = inherited | java | {"FILESWARM_NO_BUILD": "1", "FILESWARM_NO_TRAIN": "1", "no_proxy": "*"}
@@ -85,14 +89,14 @@ class Release:
         result = self.attempt(peer, *arguments)
         return {"peer": peer, "arguments": arguments, "status": result.returncode, "out": result.stdout.splitlines()}
 
-    def join(self, peer: str, link: str) -> None:
+    def join(self, peer: str, link: str, *options: str) -> None:
         """Joins, and keeps every agent of the home on loopback. The first release lacks that setting."""
-        self.run(peer, "join", link, "--name", peer)
+        self.run(peer, "join", link, "--name", peer, *options)
         with (self.home(peer) / "config.toml").open("a") as settings:
             settings.write('bind = "127.0.0.1"\n')
 
     @contextmanager
-    def process(self, ready: str, *arguments: str) -> Iterator[str]:
+    def process(self, ready: str, *arguments: str, end: signal.Signals = signal.SIGTERM) -> Iterator[str]:
         """Runs a command until the block ends. Yields the text in its output that matches the pattern `ready`."""
         log = self.work / f"{time.monotonic_ns()}.log"
         with log.open("w") as output:
@@ -104,7 +108,7 @@ class Release:
                 sys.exit(f"{shlex.join(command)} ended with status {process.returncode}:\n{log.read_text()}")
             yield re.findall(ready, log.read_text())[0]
         finally:
-            process.terminate()
+            process.send_signal(end)
             process.wait()
 
     @contextmanager

@@ -32,7 +32,8 @@ public enum ReleasedTracker {
     FIRST("8ed057a2"),
     SECOND("5dbcfcf4"),
     THIRD("0d969d30"),
-    FOURTH("5ba8e579");
+    FOURTH("5ba8e579"),
+    FIFTH("0fa25e44");
 
     private final String commit;
 

@@ -42,7 +42,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ReleasedCluster {
     private static final String REPLAYED =
-            "/api/v1/(artifacts|archives|rollouts|assignments|invitations|audit)[^?]*|/api/v1/mirror-records.*";
+            "/api/v1/(artifacts|archives|rollouts|assignments|invitations|audit)[^?]*|/api/v1/mirror-records.*"
+                    + "|/api/v1/peers/[^/]+/successions";
 
     private final Path folder;
     private final FakeTracker tracker;
@@ -120,7 +121,12 @@ final class ReleasedCluster {
 
     /** Replaces the assignments, which are finn's at first, for all agents. */
     void assign(JsonNode assignments) {
-        answers.put("/api/v1/assignments", assignments.deepCopy());
+        answer("/api/v1/assignments", assignments);
+    }
+
+    /** Replaces the answer to a GET request. */
+    void answer(String path, JsonNode answer) {
+        answers.put(path, answer.deepCopy());
     }
 
     /** Leaves the tracker only the mirror's patterns, so that an agent needs the records in its home. */
