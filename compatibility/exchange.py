@@ -113,16 +113,18 @@ def send_tree(publisher: Machine, receiver: Machine) -> None:
 
 
 def send_step(current: Machine, earlier: Machine) -> None:
-    """An earlier agent updates to a version that names a patch."""
+    """An earlier agent updates to a version that names a patch, and applies the patch if it can."""
     name = f"step-for-{earlier.name}"
     weights = bytearray(random.Random(name).randbytes(WEIGHT_BYTES))
     for step in range(2):
         weights[step::100] = bytes(value ^ 1 for value in weights[step::100])
         (current.folder / name).write_bytes(weights)
         pushed = json.loads(current.run("push", name, "--snapshot", "--json").splitlines()[-1])
-        earlier.run("get", f"{current.name}/{name}", *GIVE_UP)
+        fetched = json.loads(earlier.run("get", f"{current.name}/{name}", *GIVE_UP, "--json").splitlines()[-1])
         require((earlier.folder / name).read_bytes() == weights, f"{earlier.folder / name} differs after step {step}")
     require("patch" in pushed, f"the second version of {name} has no patch")
+    if earlier.release.has_successions:  # from 0.5.0
+        require(fetched["bytes"] == 0, f"{earlier.name} fetched {fetched['bytes']} bytes of {name} despite the patch")
     if earlier.release.has_readers:  # from 0.3.0, the current command can download through that agent
         current.release.run(earlier.name, "get", f"{current.name}/{name}", *GIVE_UP)
 
@@ -265,7 +267,7 @@ def upgrade_and_downgrade(current: Machine, released: Machine, url: str) -> None
             node.refuse("v6", sidecar="new", live="v5")
 
 
-def exchange(current: Machine, released: Machine, tracker: Release, url: str) -> list[str]:
+def exchange(current: Machine, released: Machine, tracker: Release) -> list[str]:
     """Exchanges all that the released agent and the tracker support, and returns what that was."""
     exchanged = []
     for kind, send, is_supported in (
@@ -280,9 +282,6 @@ def exchange(current: Machine, released: Machine, tracker: Release, url: str) ->
     if tracker.has_artifacts and released.release.has_artifacts:
         send_step(current, released)
         look_up_beside(current, released)
-    if tracker is current.release and released.release.has_archives:  # on one tracker, to save time
-        upgrade_and_downgrade(current, released, url)
-        exchanged.append("homes, folders, sidecars")
     if not tracker.has_readers:
         refuse_readers(current)
     elif not released.release.has_readers:
@@ -290,10 +289,16 @@ def exchange(current: Machine, released: Machine, tracker: Release, url: str) ->
     return exchanged
 
 
-def check(checkouts: list[Path], tracker_index: int) -> None:
+def record_cache(machine: Machine) -> None:
+    """Speeds up the later commands of the machine's release, also those on other trackers."""
+    write(machine.folder / "warm-up/file", "for the start-up cache")
+    machine.release.record_cache(machine.name, "push", "warm-up", "--snapshot")
+
+
+def check(checkouts: list[Path], tracker_index: int, caches: Path) -> None:
     work = Path(tempfile.mkdtemp(prefix="fileswarm-exchange-"))
     current, *released = machines = [
-        Machine(f"release{index}" if index else "current", Release(checkout, work))
+        Machine(f"release{index}" if index else "current", Release(checkout, work, caches / f"{index}.aot"))
         for index, checkout in enumerate(checkouts)
     ]
     tracker = machines[tracker_index].release
@@ -303,9 +308,19 @@ def check(checkouts: list[Path], tracker_index: int) -> None:
         for machine in machines:
             machine.run("join", url, "--name", machine.name)
             running.enter_context(machine.release.agent(machine.name))
+        if tracker.has_artifacts:
+            record_cache(machines[tracker_index])
+        background = running.enter_context(ThreadPoolExecutor(max_workers=1))
         for machine, checkout in zip(released, checkouts[1:], strict=True):
-            exchanged = ", ".join(exchange(current, machine, tracker, url))
-            print(f"ok: {exchanged} with {checkout}, on the tracker of {checkouts[tracker_index]}", flush=True)
+            upgrade = None
+            if tracker is current.release and machine.release.has_archives:  # on one tracker, to save time
+                upgrade = background.submit(upgrade_and_downgrade, current, machine, url)
+            exchanged = exchange(current, machine, tracker)
+            if upgrade:
+                upgrade.result()
+                exchanged.append("homes, folders, sidecars")
+            place = f"on the tracker of {checkouts[tracker_index]}"
+            print(f"ok: {', '.join(exchanged)} with {checkout}, {place}", flush=True)
     shutil.rmtree(work)
 
 
@@ -313,8 +328,8 @@ def main() -> None:
     if len(sys.argv) < 3:
         sys.exit(__doc__)
     checkouts = [Path(argument) for argument in sys.argv[1:]]
-    with ThreadPoolExecutor(max_workers=2) as pool:
-        for result in [pool.submit(check, checkouts, index) for index in range(len(checkouts))]:
+    with tempfile.TemporaryDirectory(prefix="fileswarm-caches-") as caches, ThreadPoolExecutor(max_workers=2) as pool:
+        for result in [pool.submit(check, checkouts, index, Path(caches)) for index in range(len(checkouts))]:
             result.result()
 
 

@@ -15,13 +15,17 @@ from pathlib import Path
 
 TIMEOUT_SECONDS = 150
 
+# These processes spend most of their time starting. Agents keep the optimizing compiler, which their ciphers need.
+JAVA_OPTIONS = "-XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+TRACKER_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn128m"
+
 
 def wait_until(what: str, condition: Callable[[], object]) -> None:
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while not condition():
         if time.monotonic() > deadline:
             sys.exit(f"timed out waiting for {what}")
-        time.sleep(0.2)
+        time.sleep(0.05)
 
 
 def fetch(url: str, token: str | None = None) -> bytes:
@@ -33,11 +37,15 @@ def fetch(url: str, token: str | None = None) -> bytes:
 
 
 class Release:
-    """The launcher of one checkout. The tracker's data, the logs and each peer's folder are below `work`."""
+    """The launcher of one checkout. The tracker's data, the logs and each peer's folder are below `work`.
 
-    def __init__(self, checkout: Path, work: Path) -> None:
+    Commands use the start-up cache `cache` once `record_cache` has written it.
+    """
+
+    def __init__(self, checkout: Path, work: Path, cache: Path | None = None) -> None:
         self.launcher = checkout.resolve() / "fileswarm"
         self.work = work
+        self.cache = cache
         if not self.launcher.is_file():
             sys.exit(f"{checkout} is not a checkout of Fileswarm: it has no launcher")
         contract = (checkout / "openapi/tracker.yaml").read_text()
@@ -54,6 +62,17 @@ class Release:
         other.environment = self.environment | variables
         return other
 
+    def _environment(self, java_options: str) -> dict[str, str]:
+        options = f"{JAVA_OPTIONS} {java_options} {self.environment.get('FILESWARM_JAVA_OPTS', '')}"
+        return self.environment | {"FILESWARM_JAVA_OPTS": options}
+
+    def record_cache(self, peer: str, *arguments: str) -> None:
+        """Records the classes that a command loads. The peer's agent must be running, or it would record them too."""
+        draft = self.work / "recording.aot"
+        options = f"-XX:-AOTRecordTraining -XX:AOTCacheOutput={draft}"
+        self.with_variables(FILESWARM_JAVA_OPTS=options).run(peer, *arguments)
+        draft.rename(self.cache or sys.exit("the release has no place for a cache"))
+
     def folder(self, peer: str) -> Path:
         """The working folder of the peer's commands."""
         folder = self.work / "peers" / peer
@@ -64,10 +83,11 @@ class Release:
         return self.folder(peer) / "home"
 
     def attempt(self, peer: str, *arguments: str, umask: int = 0o022) -> subprocess.CompletedProcess[str]:
+        has_cache = self.cache and self.cache.exists()
         return subprocess.run(
             [str(self.launcher), "--home", str(self.home(peer)), *arguments],
             cwd=self.folder(peer),
-            env=self.environment,
+            env=self._environment(f"-XX:AOTCache={self.cache} -Xlog:aot=off -Xlog:cds=off" if has_cache else ""),
             umask=umask,
             stdin=subprocess.DEVNULL,
             capture_output=True,
@@ -101,7 +121,8 @@ class Release:
         log = self.work / f"{time.monotonic_ns()}.log"
         with log.open("w") as output:
             command = [str(self.launcher), *arguments]
-            process = subprocess.Popen(command, env=self.environment, stdout=output, stderr=output)
+            environment = self._environment(TRACKER_OPTIONS if arguments[0] in ("tracker", "store") else "")
+            process = subprocess.Popen(command, env=environment, stdout=output, stderr=output)
         try:
             wait_until(f"{ready!r} in {log}", lambda: process.poll() is not None or re.search(ready, log.read_text()))
             if process.returncode is not None:
