@@ -52,6 +52,7 @@
         <htm.version>3.1.1</htm.version>
         <axe-core.version>4.11.1</axe-core.version>
         <qrcodegen.version>1.8.0</qrcodegen.version>
+        <junit.version>6.1.3</junit.version>
         <archunit.version>1.5.0</archunit.version>
         <json-schema-validator.version>3.0.9</json-schema-validator.version>
         <commonmark.version>0.29.0</commonmark.version>
@@ -90,6 +91,14 @@
 
     <dependencyManagement>
         <dependencies>
+            <!-- Before Spring Boot's list, whose JUnit lacks the executor that the tests' junit-platform.properties name. -->
+            <dependency>
+                <groupId>org.junit</groupId>
+                <artifactId>junit-bom</artifactId>
+                <version>${junit.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
             <dependency>
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-dependencies</artifactId>

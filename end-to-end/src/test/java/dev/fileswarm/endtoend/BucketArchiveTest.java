@@ -19,11 +19,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Archives on a real S3 server. */
+@Order(2) // long, so it starts early, but after the start-up cache is recorded
 class BucketArchiveTest extends BucketScenario {
     private static final String SHARD = ".*-8388608";
 

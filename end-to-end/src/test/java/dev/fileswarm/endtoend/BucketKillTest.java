@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kills an archive at every kind of write to its bucket. The seed chooses the order, and whether the store still carries out the write. */
+@Order(2) // long, so it starts early, but after the start-up cache is recorded
 class BucketKillTest extends BucketScenario {
     private static final List<String> STEPS = List.of(
             "PUT .*/_format.json",

@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A sidecar and an init container: process 1 of an unknown account, which can write only to the target's volume. */
 @Tag("slow")
+@Order(2) // long, so it starts early, but after the start-up cache is recorded
 class InPodTest {
     private static final int TERMINATED = 143;
 

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agents of a chart through installation, upgrades and wiped disks. */
 @Tag("slow")
+@Order(2) // long, so it starts early, but after the start-up cache is recorded
 class NodeLifeTest {
     private static final String NODE = "ip-10-1-2-3";
 

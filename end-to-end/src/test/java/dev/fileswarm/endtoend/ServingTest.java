@@ -6,6 +6,7 @@ import dev.fileswarm.endtoend.ServingMachine.Supervisor;
 import java.nio.file.Path;
 import java.util.List;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the {@link ServingScenarios}. {@code -Dserving=SERVER} runs all of them with one {@link ModelServer}. */
 @Tag("slow")
+@Order(2) // long, so it starts early, but after the start-up cache is recorded
 class ServingTest {
     enum Extent {
         BAD_VERSIONS,

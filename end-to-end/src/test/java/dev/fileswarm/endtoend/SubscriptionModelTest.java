@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +30,7 @@ import tools.jackson.databind.JsonNode;
  */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
+@Order(2) // long, so it starts early, but after the start-up cache is recorded
 class SubscriptionModelTest {
     private static final List<String> FILES = List.of("name", "conf", "lib/code", "lib/data");
 

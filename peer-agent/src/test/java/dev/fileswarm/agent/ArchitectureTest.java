@@ -20,11 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The borders between the agent's packages. */
+@Order(1) // among the longest classes, so it starts first
 class ArchitectureTest {
     private static final String ROOT = "dev.fileswarm.agent";
 

@@ -17,11 +17,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nobody holds a place at the tracker by sending slowly, and nobody fills it with headers. */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class SlowRequestsTest {
     private static final int MAX_TRICKLES = 1_000;
     private static final int TRICKLE_MILLIS = 20;

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.compatibility;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.zip.ZipFile;
 import tools.jackson.databind.JsonNode;
@@ -16,6 +18,9 @@ enum Release {
     FOURTH("5ba8e579"),
     FIFTH("0fa25e44");
 
+    /** Each test restores hundreds of files, so the archives stay open. */
+    private static final Map<Release, ZipFile> OPEN_PEERS = new ConcurrentHashMap<>();
+
     private final String commit;
 
     Release(String commit) {
@@ -28,11 +33,22 @@ enum Release {
 
     /** Reads a file below the peers' folder. */
     byte[] peerFile(String name) {
-        try (ZipFile zip = new ZipFile(fixture("peers.zip").toFile())) {
+        try {
+            ZipFile zip = peers();
             return zip.getInputStream(zip.getEntry(name)).readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private ZipFile peers() {
+        return OPEN_PEERS.computeIfAbsent(this, _ -> {
+            try {
+                return new ZipFile(fixture("peers.zip").toFile());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     JsonNode read(String name) {

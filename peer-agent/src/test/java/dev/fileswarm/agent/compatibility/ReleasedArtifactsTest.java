@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** Today's agent uses the trees, downloads, subscriptions and gateway cache that a release stored. See compatibility/artifacts.py. */
 @ParameterizedClass
 @EnumSource(value = Release.class, from = "SECOND")
+@Order(1) // among the longest classes, so it starts first
 class ReleasedArtifactsTest {
     private static final int CHUNK_BYTES = 256 * 1024;
 

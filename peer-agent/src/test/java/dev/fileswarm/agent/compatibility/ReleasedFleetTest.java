@@ -19,6 +19,7 @@ import mockwebserver3.MockWebServer;
 import mockwebserver3.QueueDispatcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -32,6 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Today's agent uses the private copies, grants, staged version and mirror records that a release stored. See compatibility/fleet.py. */
 @ParameterizedClass
 @EnumSource(value = Release.class, from = "THIRD")
+@Order(1) // among the longest classes, so it starts first
 class ReleasedFleetTest {
     private static final String MIRRORED_PATH = "/acme/tiny/resolve/main/weights";
     private static final String MIRRORED_TEXT = "from the hub\n";

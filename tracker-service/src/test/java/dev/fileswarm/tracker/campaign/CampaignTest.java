@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -28,6 +29,7 @@ import tools.jackson.databind.JsonNode;
  * that the contract has, and never a fault of the tracker.
  */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class CampaignTest {
     private static final long SEED = Long.getLong("campaign.seed", 20_261_120);
     private static final int MAX_FINDINGS = 20;

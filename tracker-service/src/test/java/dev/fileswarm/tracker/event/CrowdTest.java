@@ -26,11 +26,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many streams at one tracker, and readers that do not keep up. */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class CrowdTest {
     private static final int AT_ONCE = 16;
 

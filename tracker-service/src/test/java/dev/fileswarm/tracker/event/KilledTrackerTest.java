@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Trackers as real processes that are killed with {@code kill -9}. */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class KilledTrackerTest {
     private static final int SENDERS = 4;
 

@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * going on after the last event that it has.
  */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class RestlessClientsTest {
     private static final int CLIENTS = 12;
     private static final int KILLS = TestSize.of(2, 6);

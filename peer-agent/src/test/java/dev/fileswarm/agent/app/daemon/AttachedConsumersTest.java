@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class AttachedConsumersTest extends SubscriberFixture {
     private final List<TestConsumer> consumers = new ArrayList<>();
 

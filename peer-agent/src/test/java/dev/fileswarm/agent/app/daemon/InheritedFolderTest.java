@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Carla's new home takes over the folder that Ben has filled. */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class InheritedFolderTest extends SubscriberFixture {
     @Test
     void all_versions_are_served_with_no_source_online() throws Exception {

@@ -38,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Updates by patches between real agents. A report's {@code bytes} are those that the patch did not give. */
 @Timeout(120)
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class PatchUpdatesTest extends SubscriberFixture {
     private static final String NO_PATCH = "no patch (machines still reuse unchanged data): ";
     private static final int TENSOR_BYTES = 2_400_004;

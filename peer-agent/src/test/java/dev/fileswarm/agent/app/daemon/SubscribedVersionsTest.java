@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a subscription keeps on disk. */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class SubscribedVersionsTest extends SubscriberFixture {
     @Test
     void a_publisher_that_hears_of_its_version_before_its_push_ends_takes_it_from_its_own_files() throws Exception {

@@ -17,11 +17,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a subscription does about files that were deleted, edited or protected on its machine. */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class SubscriberRepairsTest extends SubscriberFixture {
     @Test
     void deleted_entries_are_restored_at_a_retry_a_subscribe_and_a_start_without_running_the_hook() throws Exception {

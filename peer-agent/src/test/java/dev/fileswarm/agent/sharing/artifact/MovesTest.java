@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a move signs about its rollout, and what a tag resolves to while that is halted. Each test starts with v1 released. */
 @Tag("slow")
+@Order(1) // among the longest classes, so it starts first
 class MovesTest {
     private static final Reference MODEL = Reference.parse("anna/model");
     private static final Reference.Tag LATEST = Reference.Tag.LATEST;
