@@ -68,6 +68,11 @@ class MonitoringTest {
                 .expect(0);
         assertThat(value("ready")).isOne();
         assertThat(value("subscription_state.*\"live\"}")).isOne();
+        assertThat(Pattern.compile("subscription_state.*state=\"(\\w+)")
+                        .matcher(get("/metrics").body())
+                        .results())
+                .extracting(series -> series.group(1))
+                .containsExactlyInAnyOrder("waiting", "downloading", "staged", "live", "failed");
         assertThat(value("transfer_bytes_total.*\"received\",site=\"berlin\"}")).isGreaterThan(100_000);
 
         assertThat(anna.run(

@@ -49,6 +49,11 @@ public record Subscriber(
     public Subscriber {
         Required.field("peer", peer);
         Required.field("state", state);
+        if (step != null) Required.field("name", step.name());
+        if (attachments != null) {
+            Required.field("items", attachments.items());
+            attachments.items().forEach(item -> Required.field("name", item.name()));
+        }
     }
 
     /** Why it waits, has failed or is unhealthy; null if it gives no reason. */

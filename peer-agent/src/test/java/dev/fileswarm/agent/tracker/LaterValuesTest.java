@@ -6,6 +6,8 @@ import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.Outcome;
 import dev.fileswarm.protocol.rollout.State;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value that only a later tracker knows is read, and means neither success nor failure. */
 class LaterValuesTest {
@@ -25,6 +27,14 @@ class LaterValuesTest {
 
         assertThat(subscriber.state()).isEqualTo(State.WAITING);
         assertThat(subscriber.health()).isEqualTo(Health.starting(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'step': {}", "'attachments': {}", "'attachments': {'items': [{}]}"})
+    void a_part_without_what_every_release_sends_is_refused(String part) {
+        String json = "{'peer': 'ben', 'state': 'live', " + part + "}";
+
+        assertThat(Json.parse(json.replace('\'', '"'), Subscriber.class)).isEmpty();
     }
 
     @Test

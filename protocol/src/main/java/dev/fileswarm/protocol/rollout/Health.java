@@ -1,7 +1,6 @@
 package dev.fileswarm.protocol.rollout;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SuppressWarnings("NullablePrimitive") // @NotNull makes a field required in the contract
 public record Health(
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @NotNull(message = "must be starting, healthy or unhealthy")
         @Schema(implementation = String.class, pattern = "^(starting|healthy|unhealthy)$", example = "healthy")
         Status status,

@@ -1,7 +1,6 @@
 package dev.fileswarm.protocol.rollout;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.fileswarm.protocol.TrackerFeature;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
@@ -32,8 +31,7 @@ public record Report(
         @NotNull @Min(0) @Max(Integer.MAX_VALUE) @Schema(description = "The assignment's attempt.")
         int attempt,
 
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @NotNull(message = Report.STATE_RULE)
+        @NotNull(message = "must be waiting, downloading, staged, live or failed")
         @Schema(implementation = String.class, pattern = "waiting|downloading|staged|live|failed")
         State state,
 
@@ -104,7 +102,6 @@ public record Report(
         @Valid @Needs(TrackerFeature.HEALTH) @Nullable Health health) {
     public static final int MAX_PER_REQUEST = 100;
     public static final int MAX_REASON_LENGTH = 2_000;
-    public static final String STATE_RULE = "must be waiting, downloading, staged, live or failed";
 
     /** The largest integer that JSON numbers represent exactly. */
     public static final long MAX_INTEGER = (1L << 53) - 1;

@@ -178,7 +178,7 @@ class HealthTest extends RolloutFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"sick, 1, 1", ", 1, 1", "healthy, , 1", "healthy, -1, 1", "unhealthy, 1, 2001"})
+    @CsvSource({"sick, 1, 1", "' healthy', 1, 1", ", 1, 1", "healthy, , 1", "healthy, -1, 1", "unhealthy, 1, 2001"})
     void invalid_health_is_refused(String status, Long version, int reasonLength) {
         Map<String, Object> health = body("status", status, "version", version, "reason", "x".repeat(reasonLength));
 

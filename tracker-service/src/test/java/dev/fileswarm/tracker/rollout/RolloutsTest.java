@@ -327,10 +327,13 @@ class RolloutsTest extends RolloutFixture {
                 .forEach((field, item) -> TestRollout.send(web.api(), List.of(rollout.item("live"), item))
                         .isProblem(400, "validation-failed")
                         .names(field));
-        for (String state : List.of("archived", "LIVE", "sleeping", ""))
+        for (String state : List.of("archived", "LIVE", "sleeping", "", " live", "3"))
             TestRollout.send(web.api(), List.of(rollout.item(state)))
                     .isProblem(400, "validation-failed")
                     .names("items[0].state");
+        TestRollout.send(web.api(), List.of(rollout.item("live", "state", 3)))
+                .isProblem(400, "malformed-request")
+                .names("items[0].state");
         TestRollout.send(web.api(), Collections.nCopies(101, rollout.item("live")))
                 .isProblem(400, "validation-failed");
         assertThat(rollout.read().at("/counts/waiting")).isEqualTo("1");

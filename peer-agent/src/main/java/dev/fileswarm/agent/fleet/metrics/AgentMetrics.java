@@ -121,7 +121,7 @@ public final class AgentMetrics {
                 unhealthy.put(labels, status.trouble().isPresent() ? 1L : 0L);
             if (status.wantedVersion() != null) wanted.put(labels, status.wantedVersion());
             for (State state : State.values()) {
-                if (state == State.ARCHIVED && !isArchive) continue;
+                if (!State.REPORTED.contains(state) && !(isArchive && state == State.ARCHIVED)) continue;
                 states.put(
                         labels.add("state", state.toString()),
                         state == status.progress().state() ? 1L : 0L);
