@@ -4,6 +4,7 @@ Usage: stand_in_server.py MODEL PORT
 
 MODEL is a JSON file with the "answer" to every question. With "unruly", the server ignores SIGTERM, forks workers and
 floods its output. A server that starts while a process of an earlier one is alive creates the file "overlap".
+It does not listen while its working folder, or the one above, has the file "hold".
 """
 
 import fcntl
@@ -78,6 +79,8 @@ def serve(port: int, answer: str) -> None:
 
 def main() -> None:
     claim_device()
+    while Path("hold").exists() or Path("../hold").exists():
+        time.sleep(0.05)
     with open(sys.argv[1], "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as weights:
         model = json.load(weights)
         if model.get("unruly"):

@@ -100,6 +100,15 @@ final class ServingMachine {
                 .forEach(ProcessHandle::destroyForcibly);
     }
 
+    /** Keeps a stand-in that starts from listening, until {@link #releaseStart}. Real servers are slow enough by themselves. */
+    void holdStart() throws IOException {
+        Files.createFile(folder.resolve("hold"));
+    }
+
+    void releaseStart() throws IOException {
+        Files.delete(folder.resolve("hold"));
+    }
+
     /** A frozen server accepts connections, but reacts neither to them nor to SIGTERM. */
     void freezeServer() throws IOException, InterruptedException {
         for (ProcessHandle server : servers()) {

@@ -43,11 +43,11 @@ final class ServingScenarios {
     void a_client_of_nginx_gets_no_error_during_a_rollout() throws Exception {
         try (Nginx nginx = fleet.startNginx();
                 var _ = new Repeating(() -> ServingGuide.ask(nginx.port()))) {
-            release("tuned", "--canary=1", "--soak=2s", "--batch=1");
-
-            assertThat(nginx.process().output())
-                    .as("requests have met a stopped server")
-                    .contains("upstream");
+            for (ServingMachine machine : fleet.machines()) machine.holdStart();
+            Running push = fleet.push("tuned", "--canary=1", "--soak=2s", "--batch=1");
+            nginx.process().await("upstream"); // a request has met a stopped server
+            for (ServingMachine machine : fleet.machines()) machine.releaseStart();
+            awaitRelease(push);
         }
     }
 
@@ -112,7 +112,11 @@ final class ServingScenarios {
     }
 
     private void release(String model, String... options) throws Exception {
-        fleet.awaitExit(fleet.push(model, options), 0);
+        awaitRelease(fleet.push(model, options));
+    }
+
+    private void awaitRelease(Running push) throws Exception {
+        fleet.awaitExit(push, 0);
         goodVersion = fleet.newestVersion();
         assertAllAnswer();
     }
