@@ -3,6 +3,7 @@ package dev.fileswarm.endtoend;
 import static dev.fileswarm.endtoend.MountedCluster.probe;
 import static dev.fileswarm.endtoend.MountedCluster.shell;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
@@ -82,7 +83,7 @@ class InPodTest {
                 shell(volume, "chmod -R ug+rw . && find . -type d -exec chmod g+xs {} +"); // as fsGroup does
                 sidecar = container(cluster).start(subscribe);
                 sidecar.await(name + " serves");
-                assertThat(readiness(sidecar)).isEqualTo(200);
+                awaitReady(sidecar); // it starts its subscriptions after that line
                 sidecar.kill();
             }
             assertThat(volume.resolve("loaded")).hasContent("one\none\ntwo");
@@ -139,6 +140,10 @@ class InPodTest {
     private static int terminate(Running container) {
         container.handle().children().forEach(ProcessHandle::destroy);
         return container.awaitExit();
+    }
+
+    private static void awaitReady(Running sidecar) {
+        await().atMost(Fileswarm.TIMEOUT).until(() -> readiness(sidecar) == 200);
     }
 
     private static int readiness(Running sidecar) throws Exception {
