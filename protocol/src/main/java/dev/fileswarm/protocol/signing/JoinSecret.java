@@ -7,8 +7,8 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 
 /**
- * Random characters, and four that are worked out from them: whoever is given a link that was cut or mistyped sees it before
- * anybody is asked.
+ * The secret of a join link: 24 random characters and a checksum of four. With the checksum, an agent detects a truncated or
+ * mistyped link before it contacts the tracker.
  */
 public final class JoinSecret {
     private static final int RANDOM_BYTES = 18;
