@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -7,15 +8,20 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a server answers.
  *
  * @param target a URL that must answer 2xx, or a shell command that must exit with 0
  * @param timeoutSeconds the limit for one try
+ * @param startup a URL or a command that passes once the server has loaded; null for none
  */
 @NullMarked
-public record HealthCheck(String target, long timeoutSeconds) {
+public record HealthCheck(
+        String target,
+        long timeoutSeconds,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String startup) {
     /** Three tries that hang still end within half a minute. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(8);
 
@@ -27,6 +33,15 @@ public record HealthCheck(String target, long timeoutSeconds) {
         if (target.isEmpty()) throw new IllegalArgumentException("the check is empty");
         if (timeoutSeconds < 1) throw new IllegalArgumentException("the check's timeout must be at least 1 second");
         if (MEANT_AS_URL.matcher(target).lookingAt()) requireValidUrl(target);
+    }
+
+    public HealthCheck(String target, long timeoutSeconds) {
+        this(target, timeoutSeconds, null);
+    }
+
+    /** The startup check, which has the same timeout. */
+    public Optional<HealthCheck> startupCheck() {
+        return Optional.ofNullable(startup).map(text -> new HealthCheck(text, timeoutSeconds));
     }
 
     private static void requireValidUrl(String text) {

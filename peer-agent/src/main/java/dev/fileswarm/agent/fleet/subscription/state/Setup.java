@@ -28,6 +28,7 @@ public record Setup(Subscription subscription, Reference reference, String agent
         HealthCheck check = subscription.check();
         ServerCommand server = subscription.server();
         if (check != null) hash = Objects.hash(hash, check.target(), check.timeoutSeconds());
+        if (check != null && check.startup() != null) hash = Objects.hash(hash, check.startup());
         return server == null ? hash : Objects.hash(hash, server.command());
     }
 }
