@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
             "2:usage error",
             "3:not found",
             "4:not allowed",
-            "5:no peers",
+            "5:no machine to download from",
             "6:integrity error",
             "130:interrupted",
             "141:broken pipe",

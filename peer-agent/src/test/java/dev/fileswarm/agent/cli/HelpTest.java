@@ -79,6 +79,27 @@ class HelpTest {
                 .containsOnlyOnce("--home");
     }
 
+    @Test
+    void a_long_page_groups_its_options_and_lists_each_once() {
+        assertThat(fileswarm.run("help", "push").out())
+                .containsSubsequence(
+                        "\nOptions:", "--message", "\nRelease in stages:", "--canary", "\nSave bandwidth:", "--reuse");
+        for (CommandLine command : commands()) {
+            String help = command.getUsageMessage();
+            assertThat(help.split("\n\n"))
+                    .as(command.getCommandName())
+                    .allMatch(section -> section.lines()
+                                    .filter(line -> line.startsWith("  -"))
+                                    .count()
+                            <= 10);
+            command.getCommandSpec().options().stream()
+                    .filter(option -> !option.hidden() && !option.inherited())
+                    .forEach(option -> assertThat(help.lines())
+                            .filteredOn(line -> (line + " ").startsWith("  " + String.join(", ", option.names()) + " "))
+                            .hasSize(1));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {40, 80})
     void help_wraps_everything_but_commands(int columns) {

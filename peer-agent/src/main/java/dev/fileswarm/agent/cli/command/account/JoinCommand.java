@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.access.StatusReporter;
 import dev.fileswarm.agent.cli.access.TrackerWait;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -68,6 +69,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm join 'LINK' --name alice offer big.iso",
             "  fileswarm join 'LINK' --former-key old-key    with a link from admin invite --replace"
         })
+@OptionGroup(title = "Restore or replace a key", options = "--key --former-key --lost-key --disown --drop --yes")
 public final class JoinCommand extends Command {
     private static final int MAX_NAMESAKES = 100;
 

@@ -32,7 +32,8 @@ final class KeyChangeOptions {
     @Option(
             names = "--disown",
             paramLabel = "NAME:VERSION",
-            description = "With a new key: reject this version, or a tag's last move, and what followed. Repeatable.")
+            description = "With a new key: undo what a stolen key published. NAME:v8 removes v8 and all later versions."
+                    + " NAME:TAG undoes that tag's last move and all later moves. Repeatable.")
     List<String> disowned = new ArrayList<>();
 
     @Option(

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  fileswarm update --tcp-port 7001",
-            "  fileswarm update --host peer.example.org --tcp-port 7001"
+            "  fileswarm update --host gpu-1.example.org --tcp-port 7001"
         })
 public final class UpdateCommand extends Command implements Lacking {
     @Option(names = "--tcp-port", paramLabel = "N", description = "TCP port, 1024 to 65535.")

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -52,6 +53,14 @@ import picocli.CommandLine.Spec;
             "  fileswarm admin prune anna/model --keep 5",
             "  fileswarm admin log web-1"
         })
+@OptionGroup(
+        title = "Invite machines",
+        options = "--uses --expires --note --ephemeral --reusable-names --address --standing --replace")
+@OptionGroup(title = "List machines", options = "--online --offline --outdated --unreachable --banned --invitation")
+@OptionGroup(title = "Ban or remove a machine", options = "--revoke --force")
+@OptionGroup(title = "Remove old versions", options = "--keep --dry-run --yes")
+@OptionGroup(title = "Read the log", options = "--action --limit")
+@OptionGroup(title = "Sign in as the operator", options = "--token-file --data")
 public final class AdminCommand extends Command {
     @Parameters(
             index = "0",

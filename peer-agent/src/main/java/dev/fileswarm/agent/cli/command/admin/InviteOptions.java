@@ -49,7 +49,7 @@ final class InviteOptions {
     @Option(
             names = "--replace",
             paramLabel = "NAME",
-            description = "With invite: let one machine take over this member and its artifacts with a new key.")
+            description = "With invite: let a machine with a new key take over this name and its artifacts.")
     @Nullable
     String replace;
 

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -56,6 +57,10 @@ import picocli.CommandLine.Parameters;
             "  fileswarm get big.iso --background",
             "  fileswarm get logs.tar -o - | tar x"
         })
+@OptionGroup(title = "Choose what to download", options = "--include --exclude --released --chunks --outside-links")
+@OptionGroup(
+        title = "Control the transfer",
+        options = "--from --reuse --give-up-after --confirm-at --transport --limit-up --limit-down")
 public final class GetCommand extends Command implements HasTargetVolume {
     private static final Pattern LOCAL_PATH = Pattern.compile("(\\.{1,2}|\\.{0,2}/.*|.*/)");
 

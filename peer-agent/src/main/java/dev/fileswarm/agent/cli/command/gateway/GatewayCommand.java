@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.gateway;
 
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.agent.AgentCommand;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -36,6 +37,9 @@ import picocli.CommandLine.Option;
             "  fileswarm gateway --trust anna",
             "  fileswarm gateway --print-token"
         })
+@OptionGroup(title = "Control access", options = "--print-token --open --private --tls-cert --tls-key")
+@OptionGroup(title = "Serve Hugging Face clients", options = "--mirror --trust --hub")
+@OptionGroup(title = "Transfers between machines", options = "--port-range --limit-up --limit-down")
 public final class GatewayCommand extends AgentCommand {
     @Mixin
     GatewayOptions options = new GatewayOptions();

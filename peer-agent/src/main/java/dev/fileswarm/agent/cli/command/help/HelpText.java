@@ -1,12 +1,15 @@
 package dev.fileswarm.agent.cli.command.help;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.values.Synopsis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -76,13 +79,10 @@ public final class HelpText {
     }
 
     private void addOptions() {
-        List<OptionSpec> own = command.options().stream()
-                .filter(option -> !option.hidden() && !option.inherited())
-                .toList();
-        if (!own.isEmpty()) {
-            page.heading("Options");
-            page.options(own);
-        }
+        optionsByHeading().forEach((heading, options) -> {
+            page.heading(heading);
+            page.options(options);
+        });
         Optional<LauncherWord> otherProgram = LauncherWord.of(command.name());
         if (otherProgram.isPresent()) {
             if (otherProgram.get().options().equals(List.of("--help"))) return;
@@ -101,6 +101,23 @@ public final class HelpText {
                 .toList();
         page.blank();
         page.field("Global options", String.join(", ", global));
+    }
+
+    private SequencedMap<String, List<OptionSpec>> optionsByHeading() {
+        List<OptionSpec> common = new ArrayList<>(command.options());
+        common.removeIf(option -> option.hidden() || option.inherited());
+        SequencedMap<String, List<OptionSpec>> groups = new LinkedHashMap<>();
+        if (command.userObject() instanceof Command annotated) {
+            for (OptionGroup group : annotated.getClass().getAnnotationsByType(OptionGroup.class)) {
+                List<OptionSpec> options = Stream.of(group.options().split(" "))
+                        .map(name -> Objects.requireNonNull(command.findOption(name), name))
+                        .toList();
+                groups.put(group.title(), options);
+                common.removeAll(options);
+            }
+        }
+        if (!common.isEmpty()) groups.putFirst("Options", common);
+        return groups;
     }
 
     private void addProse(List<String> lines) {

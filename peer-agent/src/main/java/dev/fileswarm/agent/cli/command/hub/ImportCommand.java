@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
 import dev.fileswarm.agent.cli.command.rollout.RolloutId;
 import dev.fileswarm.agent.cli.command.rollout.RolloutOptions;
@@ -66,6 +67,8 @@ import picocli.CommandLine.Parameters;
             "  fileswarm import s3://checkpoints/run-7/ model",
             "  fileswarm import s3://models/fileswarm/anna/model/versions/v7 model"
         })
+@OptionGroup(title = "Release in stages", options = RolloutOptions.STAGES)
+@OptionGroup(title = "Wait for the result", options = RolloutOptions.WAITING)
 public final class ImportCommand extends Command {
     private static final String SYNTAX = "hf://[datasets/]ORG/REPO[@REV]";
 

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.Member;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
@@ -49,6 +50,8 @@ import picocli.CommandLine.Parameters;
             "  fileswarm rollout status anna/model --watch",
             "  fileswarm rollout retry model --wait"
         })
+@OptionGroup(title = "Release in stages", options = RolloutOptions.STAGES)
+@OptionGroup(title = "Wait for the result", options = RolloutOptions.WAITING)
 public final class RolloutCommand extends Command {
     enum Action {
         START,

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -233,6 +234,6 @@ final class RolloutFailures {
 
     /** Further lines are marked, so that none can pass for this program's. */
     private static String quoted(String reason) {
-        return String.join("\n    | ", ReasonLines.excerpt(reason));
+        return ReasonLines.ends(reason);
     }
 }

@@ -15,6 +15,11 @@ import picocli.CommandLine.Option;
 
 /** The options of a command that starts a rollout: those of a rollback, and two that a rollback cannot have. */
 public final class RolloutOptions {
+    /** The names of the options, for the groups in a command's help. */
+    public static final String STAGES = "--canary --batch --soak --pause --together";
+
+    public static final String WAITING = "--wait --rollback-on-failure --timeout --require --wait-copies";
+
     @Mixin
     StrategyOptions steps = new StrategyOptions();
 

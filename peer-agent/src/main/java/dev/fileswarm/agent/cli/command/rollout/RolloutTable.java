@@ -4,13 +4,13 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.TextWidth;
 import dev.fileswarm.agent.cli.output.ProgressText;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
-import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,15 +169,9 @@ final class RolloutTable {
         return reason(subscriber, Printable::of);
     }
 
-    /** The last line alone would not show that a machine in another state is unhealthy as well. */
+    /** The headline tells of a halt, so the rows do not. */
     private static String shortReason(Subscriber subscriber) {
-        Health health = subscriber.health();
-        Standing state = Standing.of(subscriber);
-        boolean needsFirstLine = health != null
-                && health.is(Health.Status.UNHEALTHY)
-                && state != Standing.UNHEALTHY
-                && state != Standing.FAILED;
-        return needsFirstLine ? reason(subscriber) : reason(subscriber, ReasonLines::last);
+        return reason(subscriber, text -> text.equals("the rollout is halted") ? "" : ReasonLines.cause(text));
     }
 
     private static String reason(Subscriber subscriber, UnaryOperator<String> toLine) {

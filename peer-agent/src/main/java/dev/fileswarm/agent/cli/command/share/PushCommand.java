@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
 import dev.fileswarm.agent.cli.command.rollout.RolloutId;
 import dev.fileswarm.agent.cli.command.rollout.RolloutOptions;
@@ -79,6 +80,12 @@ import picocli.CommandLine.Parameters;
             "  fileswarm push build --exclude '*.o' --dry-run",
             "  fileswarm push ~/.cache/huggingface/hub/models--gpt2/snapshots/607a30d gpt2 --follow-links"
         })
+@OptionGroup(title = "Release in stages", options = RolloutOptions.STAGES)
+@OptionGroup(title = "Wait for the result", options = RolloutOptions.WAITING)
+@OptionGroup(
+        title = "Choose and check the files",
+        options = "--exclude --follow-links --outside-links --strict --allow-empty --rehash")
+@OptionGroup(title = "Save bandwidth", options = "--reuse --limit-up --limit-down")
 public final class PushCommand extends Command {
     @Parameters(index = "0", paramLabel = "PATH", description = "A folder or a file.")
     Path path = Path.of("");
@@ -112,7 +119,8 @@ public final class PushCommand extends Command {
     @Option(
             names = "--reuse",
             paramLabel = "PATH",
-            description = "The files of the tag's former version, for the patch of a job that has no snapshot.")
+            description =
+                    "Send this version as a patch against the tag's current version, whose files are in PATH. Use it where no snapshot is kept, as in CI.")
     @Nullable
     Path reuse;
 

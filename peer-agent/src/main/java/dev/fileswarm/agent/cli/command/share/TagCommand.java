@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
 import dev.fileswarm.agent.cli.command.rollout.RolloutId;
 import dev.fileswarm.agent.cli.command.rollout.RolloutOptions;
@@ -35,6 +36,8 @@ import picocli.CommandLine.Parameters;
             "  fileswarm tag model:v7 stable --canary 1 --soak 10m --wait",
             "  fileswarm tag model:v6 latest"
         })
+@OptionGroup(title = "Release in stages", options = RolloutOptions.STAGES)
+@OptionGroup(title = "Wait for the result", options = RolloutOptions.WAITING)
 public final class TagCommand extends Command {
     @Parameters(index = "0", paramLabel = "REF", description = "The version: [OWNER/]NAME[:VERSION or :TAG].")
     String reference = "";

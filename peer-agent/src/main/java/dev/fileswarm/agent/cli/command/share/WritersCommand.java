@@ -64,14 +64,14 @@ public final class WritersCommand extends Command {
     @Nullable
     Action action;
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "PEER", description = "The machine to add or remove.")
+    @Parameters(index = "2", arity = "0..1", paramLabel = "MACHINE", description = "The machine to add or remove.")
     @Nullable
     String peer;
 
     @Option(
             names = "--new-key",
             description =
-                    "With add: print a new secret for FILESWARM_WRITER_KEY in CI jobs. PEER is then only a label, whose earlier key stops working.")
+                    "With add: print a new secret for FILESWARM_WRITER_KEY in CI jobs. MACHINE is then only a label, whose earlier key stops working.")
     boolean newKey;
 
     @Override

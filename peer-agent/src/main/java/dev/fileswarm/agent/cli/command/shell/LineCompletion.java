@@ -125,7 +125,7 @@ final class LineCompletion implements ShellCompletion {
         return switch (label) {
             case "FILE", "FILE|ID" -> isLocal ? localFiles(word, false) : plain(known.fileNames());
             case "DIR" -> localFiles(word, true);
-            case "NAME", "PEER" -> plain(known.peerNames());
+            case "NAME", "MACHINE" -> plain(known.peerNames());
             case "COMMAND" -> plain(List.copyOf(shell.surroundings().program().commandsAndLauncherWords()));
             default -> List.of();
         };

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Farewell;
@@ -43,6 +44,8 @@ import picocli.CommandLine.Parameters;
             "  fileswarm attach /srv/model --link /run/model/current --ready-port 8081",
             "  fileswarm attach /srv/model --link model --on-update ./reload.sh"
         })
+@OptionGroup(title = "Run, reload and check a server", options = "--run --check --on-update --ready-port")
+@OptionGroup(title = "Time limits of the server", options = "--hook-timeout --check-timeout --drain --stop-timeout")
 public final class AttachCommand extends Command {
     private static final Path KERNEL_HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.subscribe;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -22,11 +23,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Waits until every artifact of a subscription is live, and shows the progress meanwhile. */
 final class LiveWait {
     /** A change of state ends the wait at once. The bytes done are read at this interval. */
     private static final long REDRAW_MILLIS = 500;
+
+    private static final String RECOVERS = "the subscription stays, and is live again when its server answers";
 
     /** How far an artifact is. */
     private record Position(String folder, State state, long bytes, long stepBytes) {}
@@ -70,7 +74,7 @@ final class LiveWait {
             while (true) {
                 List<SubscriptionStatus> all = subscriptions.list();
                 List<SubscriptionStatus> statuses = awaited(ownAmong(all));
-                statuses.forEach(LiveWait::requireNotFailed);
+                statuses.forEach(this::requireNotFailed);
                 statuses.forEach(this::noteWanted);
                 Optional<SubscriptionStatus> pending =
                         statuses.stream().filter(status -> !isDone(status)).findFirst();
@@ -130,39 +134,50 @@ final class LiveWait {
         return positions;
     }
 
-    private static void requireNotFailed(SubscriptionStatus status) {
+    private void requireNotFailed(SubscriptionStatus status) {
         Optional<Health> trouble =
                 status.trouble().filter(health -> Objects.equals(health.version(), status.wantedVersion()));
         if (status.progress().state() == State.LIVE && trouble.isPresent())
             throw CommandFailure.failed(
                     "update-failed",
                     status.artifact() + " is unhealthy",
-                    trouble.get().reason(),
-                    "the subscription stays, and is live again when its server answers");
+                    excerpt(trouble.get().reason()),
+                    RECOVERS);
         if (status.progress().state() != State.FAILED || status.readyVersion() != null) return;
+        // A failed start, unlike a failed hook, ends when a check passes.
+        boolean recovers = trouble.isPresent()
+                && Objects.equals(trouble.get().reason(), status.progress().reason());
         throw CommandFailure.failed(
                 "update-failed",
                 "cannot update " + status.folder(),
-                status.progress().reason(),
-                "the subscription stays; remove the cause, and repeat this command to retry");
+                excerpt(status.progress().reason()),
+                recovers && !output.isJson()
+                        ? RECOVERS
+                        : "the subscription stays; remove the cause, and repeat this command to retry");
     }
 
-    private static CommandFailure timedOut(SubscriptionStatus status) {
+    private CommandFailure timedOut(SubscriptionStatus status) {
         return CommandFailure.failed(
                 "wait-timeout",
                 "timed out: " + status.artifact() + " is "
                         + (status.health().isPresent()
                                 ? StatusRows.state(status)
                                 : status.progress().state()),
-                status.trouble().map(Health::reason).orElse(status.progress().reason()),
+                excerpt(status.trouble()
+                        .map(Health::reason)
+                        .orElse(status.progress().reason())),
                 Advice.of("the subscription stays; see how it goes on: ").command("subscriptions"));
+    }
+
+    private @Nullable String excerpt(@Nullable String reason) {
+        return reason == null ? null : ReasonLines.excerpt(reason, output);
     }
 
     private void show(SubscriptionStatus status) {
         SubscriberProgress progress = status.progress();
         Advice reason = progress.state() == State.STAGED && progress.reason() == null
                 ? Advice.of("waiting for this machine's turn")
-                : progress.explanation();
+                : ReasonLines.excerpt(progress.explanation(), output);
         if (!reason.isEmpty() && !reason.equals(lastReason))
             output.note(Advice.of(status.artifact() + ": ").and(reason));
         lastReason = reason;
@@ -176,10 +191,14 @@ final class LiveWait {
                     + (subscription.bucket().isPresent() ? "" : "/versions"));
             return;
         }
-        output.done(status.artifact() + " is live at v" + status.liveVersion() + " in " + status.folder() + "/current");
+        String artifact = status.artifact().split(":", 2)[0];
+        output.done(output.wording(
+                        artifact + ":v" + status.liveVersion() + " is live",
+                        status.artifact() + " is live at v" + status.liveVersion())
+                + " in " + status.folder() + "/current");
         if (status.progress().state() == State.FAILED)
             output.warn(Advice.of("that is the last good version; v" + status.wantedVersion() + " has failed here: ")
-                    .and(status.progress().explanation()));
+                    .and(ReasonLines.excerpt(status.progress().explanation(), output)));
         else if (isOvertaken(status))
             output.note("the tag has moved on meanwhile, and v" + status.wantedVersion() + " follows");
         else if (status.progress().state() != State.LIVE)

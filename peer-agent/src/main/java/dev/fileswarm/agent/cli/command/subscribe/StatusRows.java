@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.ProgressText;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.Attachment;
@@ -64,18 +66,19 @@ final class StatusRows {
     }
 
     /** The lines that explain a status below the table. */
-    static List<Advice> notes(SubscriptionStatus status) {
+    static List<Advice> notes(SubscriptionStatus status, Output output) {
         List<Advice> notes = new ArrayList<>();
         status.progress()
                 .activity()
                 .ifPresent(activity -> notes.add(Advice.of(status.artifact() + ": " + ProgressText.of(activity))));
         if (status.progress().reason() != null)
-            notes.add(Advice.of(status.artifact() + ": ").and(status.progress().explanation()));
+            notes.add(Advice.of(status.artifact() + ": ")
+                    .and(ReasonLines.excerpt(status.progress().explanation(), output)));
         status.trouble()
                 .filter(trouble ->
                         !Objects.equals(trouble.reason(), status.progress().reason()))
-                .ifPresent(trouble -> notes.add(Advice.of(
-                        status.artifact() + ": v" + trouble.version() + " is unhealthy: " + trouble.reason())));
+                .ifPresent(trouble -> notes.add(Advice.of(status.artifact() + ": v" + trouble.version()
+                        + " is unhealthy: " + ReasonLines.excerpt(String.valueOf(trouble.reason()), output))));
         if (!status.archivedVersions().isEmpty())
             notes.add(Advice.of(status.artifact() + ": archived "
                     + status.archivedVersions().stream()

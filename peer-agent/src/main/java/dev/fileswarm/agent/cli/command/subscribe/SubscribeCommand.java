@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
+import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.WritesFolder;
 import dev.fileswarm.agent.cli.command.agent.AgentCommand;
 import dev.fileswarm.agent.cli.home.Tilde;
@@ -60,6 +61,11 @@ import picocli.CommandLine.Spec;
             "  fileswarm subscribe 'anna/*' --archive --into /srv/archive --keep 20",
             "  fileswarm subscribe 'anna/*' --archive --into s3://models/fileswarm"
         })
+@OptionGroup(title = "Run, reload and check a server", options = "--run --check --on-update --ready-port")
+@OptionGroup(title = "Time limits of the server", options = "--hook-timeout --check-timeout --drain --stop-timeout")
+@OptionGroup(title = "Use the folder in other ways", options = "--attachable --archive")
+@OptionGroup(title = "Limit what is stored", options = "--max-size --outside-links --no-hard-links")
+@OptionGroup(title = "Run the agent in this process", options = "--foreground --port-range --limit-up --limit-down")
 public final class SubscribeCommand extends AgentCommand implements WritesFolder, HasTargetVolume {
     private static final List<String> FOREGROUND_OPTIONS =
             List.of("--ready-port", "--port-range", "--limit-up", "--limit-down");
@@ -87,7 +93,8 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
     @Option(
             names = "--archive",
             description =
-                    "Only keep and serve copies: of all tags unless one is named, their rollback targets, and --keep more.")
+                    "Store versions for other machines to download, and make none live. An archive follows every tag unless you name one."
+                            + " It keeps each tag's version, the versions that a rollback needs, and as many others as --keep says.")
     boolean archive;
 
     @Option(

@@ -39,7 +39,7 @@ public final class SubscriptionsCommand extends Command {
         table.print("no subscriptions");
         if (!output().isJson())
             statuses.stream()
-                    .flatMap(status -> StatusRows.notes(status).stream())
+                    .flatMap(status -> StatusRows.notes(status, output()).stream())
                     .distinct()
                     .forEach(output()::note);
         FolderSettings settings = DiskSettings.folders(config(), surroundings().userHome());
