@@ -70,14 +70,15 @@ public final class ProcessTree {
         return members.stream().filter(Processes::isRunning).findAny();
     }
 
-    private Set<ProcessHandle> findMembers() {
+    /** The processes of this run that are running now. */
+    public Set<ProcessHandle> findMembers() {
         ProcessHandle.allProcesses().filter(this::isMarked).forEach(members::add);
         members.removeIf(process -> !Processes.isRunning(process));
         members.addAll(members.stream()
                 .flatMap(ProcessHandle::descendants)
                 .filter(Processes::isRunning)
                 .toList());
-        return members;
+        return Set.copyOf(members);
     }
 
     private boolean isMarked(ProcessHandle process) {

@@ -51,21 +51,29 @@ public final class Processes {
     private static boolean uses(ProcessHandle process, Path folder) {
         String commandLine = read(process, "cmdline");
         if (commandLine.isEmpty()) return false; // a kernel thread or a zombie
-        Stream<Path> descriptors = Stream.ofNullable(
-                        entry(process, "fd").toFile().listFiles())
-                .flatMap(Stream::of)
-                .map(File::toPath);
-        return Stream.concat(Stream.of(entry(process, "cwd"), entry(process, "exe")), descriptors)
-                        .anyMatch(link -> leadsInto(link, folder))
+        return Stream.concat(Stream.of(entry(process, "cwd"), entry(process, "exe")), descriptors(process))
+                        .anyMatch(link -> targetOf(link).startsWith(folder))
                 || commandLine.contains(folder + "/")
                 || read(process, "maps").contains(folder + "/");
     }
 
-    private static boolean leadsInto(Path link, Path folder) {
+    /** The open sockets of the process, each as {@code socket:[INODE]}. */
+    public static Stream<String> sockets(ProcessHandle process) {
+        return descriptors(process).map(link -> targetOf(link).toString()).filter(name -> name.startsWith("socket:"));
+    }
+
+    private static Stream<Path> descriptors(ProcessHandle process) {
+        return Stream.ofNullable(entry(process, "fd").toFile().listFiles())
+                .flatMap(Stream::of)
+                .map(File::toPath);
+    }
+
+    /** The empty path if the link cannot be read. */
+    private static Path targetOf(Path link) {
         try {
-            return Files.readSymbolicLink(link).startsWith(folder);
+            return Files.readSymbolicLink(link);
         } catch (IOException e) {
-            return false;
+            return Path.of("");
         }
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,6 +52,7 @@ final class Server {
     private final ServerCommand command;
     private final Path mark;
     private final FolderLock lock;
+    private final ServerPorts ports;
 
     /** The processes of the last run, until all have ended. */
     private @Nullable ProcessTree tree;
@@ -67,6 +69,7 @@ final class Server {
         PrivateFiles.createFolder(stateFolder);
         this.command = command;
         this.mark = stateFolder.toRealPath().resolve("running");
+        this.ports = new ServerPorts(stateFolder.resolve("ports"));
         this.lock = FolderLock.tryExclusive(stateFolder);
         if (lock.state() == FolderLock.State.BUSY) {
             lock.close();
@@ -147,6 +150,16 @@ final class Server {
         return current != null && current.isAlive();
     }
 
+    /** Notes the TCP ports on which the server listens, also for the next supervisor. Call it when a run first answers. */
+    void notePorts() {
+        if (tree != null) ports.note(tree.findMembers());
+    }
+
+    /** A noted port that the same server could not bind now. Call it between runs, since it binds each port for a moment. */
+    OptionalInt busyPort() {
+        return ports.findBusy();
+    }
+
     Duration uptime() {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
@@ -167,6 +180,7 @@ final class Server {
     void stop() throws InterruptedException {
         shell = null;
         if (tree == null) return;
+        notePorts();
         tree.terminate(command.stopTimeout());
         // It also ends the workers that have overwritten their environment to change their names.
         if (abandonedWatchdog != null)
