@@ -208,6 +208,8 @@ class ArchitectureTest {
                         ROOT + ".peer.session..",
                         ROOT + ".peer.selection..",
                         ROOT + ".fleet.subscription.state..",
+                        ROOT + ".fleet.serving.state..",
+                        ROOT + ".fleet.attach.state..",
                         ROOT + ".swarm.diagnosis..",
                         ROOT + ".peer.wire..",
                         ROOT + ".base.model..",

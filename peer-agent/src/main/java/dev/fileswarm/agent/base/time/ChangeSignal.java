@@ -20,6 +20,11 @@ public final class ChangeSignal {
         return count;
     }
 
+    /** Waits until the count differs from {@code seen}. */
+    public synchronized void await(long seen) throws InterruptedException {
+        while (count == seen) wait();
+    }
+
     /** Waits until the count differs from {@code seen}, or for the timeout, and returns the count. It starts at 0. */
     public synchronized long await(long seen, Duration timeout) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();

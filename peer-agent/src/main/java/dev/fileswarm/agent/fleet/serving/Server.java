@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.ProcessTree;
 import dev.fileswarm.agent.fleet.hook.UserEnvironment;
+import dev.fileswarm.agent.fleet.serving.state.Failure;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.ServerCommand;

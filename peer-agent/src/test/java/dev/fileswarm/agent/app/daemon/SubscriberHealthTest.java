@@ -3,7 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
-import dev.fileswarm.agent.fleet.serving.Workload;
+import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.agent.service.Subscription;
@@ -101,7 +101,7 @@ class SubscriberHealthTest extends SubscriberFixture {
     void an_attached_server_outlives_its_agent_and_takes_its_canary_back() throws Exception {
         ben().subscribe(Subscription.of(APP, into.toString()).asAttachable());
         try (TestConsumer pod =
-                new TestConsumer(into, folder.resolve("pod"), new Workload.Options(null, CHECK, SERVER, 60))) {
+                new TestConsumer(into, folder.resolve("pod"), new WorkloadOptions(null, CHECK, SERVER, 60))) {
             rollOut("one");
             awaitHealthy(1);
             assertThat(new AttachPoint(into).hasAnnouncedConsumer()).isTrue();
@@ -116,6 +116,43 @@ class SubscriberHealthTest extends SubscriberFixture {
             assertThat(await(State.FAILED, 2).progress().reason()).contains("pod: the server exited with status 3");
             awaitHealthy(1);
             assertThat(pod.current()).isEqualTo("one");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_wrong_answer_shows_at_once_a_startup_check_rejects_it_and_a_retry_restarts_the_server(boolean attaches)
+            throws Exception {
+        HealthCheck asks =
+                new HealthCheck(CHECK.target() + " && cat answer && grep -qx one answer", 30, CHECK.target());
+        ServerCommand answers = new ServerCommand("cat current/name >answer; " + SERVER.command(), 0, 2000, true);
+        Path own = attaches ? folder.resolve("pod") : into;
+        ben().subscribe(
+                        attaches
+                                ? Subscription.of(APP, into.toString()).asAttachable()
+                                : new Subscription(
+                                        APP, into.toString(), 2, null, null, 300, false, false, false, asks, answers));
+        try (TestConsumer _ =
+                attaches ? new TestConsumer(into, own, new WorkloadOptions(null, asks, answers, 300)) : null) {
+            rollOut("one");
+            awaitHealthy(1);
+            Files.writeString(own.resolve("answer"), "stuck");
+            await(status -> status.trouble().isPresent());
+
+            tracker.assign(APP, "released", 1, true);
+
+            awaitHealthy(1);
+            assertThat(Files.readAllLines(own.resolve("runs"))).containsExactly("v1", "v1");
+
+            push("nonsense");
+            tracker.release(APP);
+
+            TestAgent.until(
+                    "the check's output",
+                    () -> String.valueOf(tracker.lastReport().get("reason"))
+                            .matches("waiting for the server to answer; .*status 1: nonsense"));
+            assertThat(await(State.FAILED, 2).progress().reason()).contains("3 times in a row", "nonsense");
+            awaitHealthy(1);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.fleet.attach.client.Attacher;
-import dev.fileswarm.agent.fleet.serving.Workload;
+import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -24,10 +24,10 @@ final class TestConsumer implements Attacher.Listener, AutoCloseable {
     private final Thread thread;
 
     TestConsumer(Path subscribed, Path own, String hook) throws Exception {
-        this(subscribed, own, new Workload.Options(hook, null, null, 60));
+        this(subscribed, own, new WorkloadOptions(hook, null, null, 60));
     }
 
-    TestConsumer(Path subscribed, Path own, Workload.Options workload) throws Exception {
+    TestConsumer(Path subscribed, Path own, WorkloadOptions workload) throws Exception {
         this.own = own;
         Attacher attacher = new Attacher(
                 new Attacher.Options(

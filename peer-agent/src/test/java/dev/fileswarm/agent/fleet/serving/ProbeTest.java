@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.Processes;
+import dev.fileswarm.agent.fleet.serving.state.Failure;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Files;

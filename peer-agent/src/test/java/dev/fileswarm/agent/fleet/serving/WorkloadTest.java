@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
-import dev.fileswarm.agent.fleet.serving.Workload.Wait;
+import dev.fileswarm.agent.fleet.serving.state.Verdict;
+import dev.fileswarm.agent.fleet.serving.state.Wait;
+import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.protocol.name.Reference;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lock stands in for the server's port, and the file {@code loaded} for its answers. */
 @Tag("slow")
@@ -88,12 +92,39 @@ class WorkloadTest implements Workload.Listener {
         Path slow = create("slow-v1");
 
         assertThat(switchTo(2, Wait.STRICT).serverProblem()).contains("did not pass within 1 s");
-        assertThat(switchTo(1, Wait.LENIENT)).isEqualTo(Workload.Verdict.NONE);
+        assertThat(switchTo(1, Wait.LENIENT)).isEqualTo(Verdict.NONE);
         assertThat(health.status()).isEqualTo(Health.Status.UNHEALTHY);
 
         Files.delete(slow);
         await(Health.Status.HEALTHY);
         assertThat(starts()).containsExactly("v1", "v2", "v1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void after_a_restart_a_slow_update_goes_on_only_if_no_version_has_answered(boolean hasAnswered) throws Exception {
+        create("slow-v2");
+        if (!hasAnswered) create("slow-v1");
+        workload = open(null, CHECK, SERVER, 1);
+        workload.serve(version(1));
+        await(hasAnswered ? Health.Status.HEALTHY : Health.Status.UNHEALTHY);
+        workload.close();
+
+        workload = open(null, CHECK, SERVER, 1);
+
+        assertThat(switchTo(2, Wait.STRICT).problem().isPresent()).isEqualTo(hasAnswered);
+    }
+
+    @Test
+    void a_server_that_waits_for_its_reload_runs_on_if_the_link_stays() throws Exception {
+        serveV1("true", SERVER, 30);
+        workload.beforeSwitch(2L);
+
+        workload.serve(version(1));
+
+        assertThat(health).isEqualTo(Health.healthy(1));
+        assertThat(workload.isReady()).isTrue();
+        assertThat(starts()).containsExactly("v1");
     }
 
     @Test
@@ -145,7 +176,7 @@ class WorkloadTest implements Workload.Listener {
 
     private Workload open(String hook, String check, String server, long timeoutSeconds) throws Exception {
         Workload opened = new Workload(
-                new Workload.Options(
+                new WorkloadOptions(
                         hook,
                         check == null ? null : new HealthCheck(check, 30),
                         new ServerCommand(server, 0, 2000, true),
@@ -162,7 +193,7 @@ class WorkloadTest implements Workload.Listener {
         await(Health.Status.HEALTHY);
     }
 
-    private Workload.Verdict switchTo(long number, Wait wait) throws InterruptedException {
+    private Verdict switchTo(long number, Wait wait) throws InterruptedException {
         workload.beforeSwitch(number);
         return workload.afterSwitch(new Hook.Run(version(number), folder.resolve("log"), false), wait, () -> false);
     }

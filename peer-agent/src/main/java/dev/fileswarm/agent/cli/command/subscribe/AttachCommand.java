@@ -11,7 +11,7 @@ import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.fleet.attach.client.Attacher;
 import dev.fileswarm.agent.fleet.attach.client.ReadinessServer;
-import dev.fileswarm.agent.fleet.serving.Workload;
+import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.agent.service.Subscription;
@@ -122,7 +122,7 @@ public final class AttachCommand extends Command {
             throw CommandFailure.usage(
                     "invalid name \"" + Printable.excerpt(shownName) + "\"",
                     "give --name up to 64 letters, digits, dots, hyphens and underscores");
-        Workload.Options workload = new Workload.Options(
+        WorkloadOptions workload = new WorkloadOptions(
                 onUpdate, serving.check(), serving.server(readyPort != null, output().isJson()), timeoutSeconds());
         if (hookTimeout != null && !workload.judgesSwitches())
             throw CommandFailure.usage("--hook-timeout needs a hook", "add --on-update, --check or --run");

@@ -45,8 +45,16 @@ public sealed interface Message {
         }
     }
 
-    /** Tells a consumer which version to use. It supersedes earlier requests. */
-    record Request(long id, long version, boolean isRevert) implements Message {}
+    /**
+     * Tells a consumer which version to use. It supersedes earlier requests.
+     *
+     * @param isRetry whether an unhealthy server should be restarted
+     */
+    record Request(long id, long version, boolean isRevert, boolean isRetry) implements Message {
+        public Request(long id, long version, boolean isRevert) {
+            this(id, version, isRevert, /* isRetry= */ false);
+        }
+    }
 
     /**
      * Answers a request.
@@ -70,7 +78,8 @@ public sealed interface Message {
                 "attach " + PROTOCOL + " " + hello.name() + " " + hello.version() + " " + hello.hookTimeoutSeconds()
                         + hello.optionalWords();
             case Request request ->
-                (request.isRevert() ? "revert " : "switch ") + request.id() + " " + request.version();
+                (request.isRevert() ? "revert " : "switch ") + request.id() + " " + request.version()
+                        + (request.isRetry() ? " retry" : "");
             case Result(long id, String problem) ->
                 problem == null ? "ok " + id : "failed " + id + " " + encode(problem);
             case HealthReport(Health health) ->
@@ -85,7 +94,12 @@ public sealed interface Message {
         String[] words = line.split(" ", -1);
         return switch (words[0]) {
             case "attach" -> parseHello(words);
-            case "switch", "revert" -> new Request(number(words, 1, 0), number(words, 2, 1), words[0].equals("revert"));
+            case "switch", "revert" ->
+                new Request(
+                        number(words, 1, 0),
+                        number(words, 2, 1),
+                        words[0].equals("revert"),
+                        words.length > 3 && words[3].equals("retry"));
             case "ok" -> new Result(number(words, 1, 0), null);
             case "failed" -> new Result(number(words, 1, 0), text(words, 2));
             case "health" -> new HealthReport(parseHealth(words));
@@ -112,7 +126,7 @@ public sealed interface Message {
     private static Health parseHealth(String[] words) throws ProtocolException {
         long version = number(words, 1, 1);
         return switch (text(words, 2)) {
-            case "starting" -> Health.starting(version);
+            case "starting" -> new Health(Health.Status.STARTING, version, words.length > 3 ? text(words, 3) : null);
             case "healthy" -> Health.healthy(version);
             case "unhealthy" -> Health.unhealthy(version, text(words, 3));
             default -> throw new ProtocolException("unknown health");

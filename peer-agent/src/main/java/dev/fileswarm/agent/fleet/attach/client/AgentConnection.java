@@ -24,6 +24,7 @@ final class AgentConnection implements AutoCloseable {
 
     private final AttachPoint point;
     private final Supplier<Message.Hello> hello;
+    private final Runnable onRequest;
     private final Attacher.Listener listener;
     private final ChangeSignal requests = new ChangeSignal();
     private final Thread thread = Supervisor.unstarted("agent connection", this::run);
@@ -52,9 +53,10 @@ final class AgentConnection implements AutoCloseable {
     /** An agent that was downgraded has left its successor's word that it takes health reports. */
     private boolean wasHealthRefused;
 
-    AgentConnection(AttachPoint point, Supplier<Message.Hello> hello, Attacher.Listener listener) {
+    AgentConnection(AttachPoint point, Supplier<Message.Hello> hello, Runnable onRequest, Attacher.Listener listener) {
         this.point = point;
         this.hello = hello;
+        this.onRequest = onRequest;
         this.listener = listener;
     }
 
@@ -126,7 +128,9 @@ final class AgentConnection implements AutoCloseable {
     private synchronized void set(@Nullable MessageChannel newChannel, Message.@Nullable Request newRequest) {
         channel = newChannel;
         request = newRequest;
-        if (newRequest != null) requests.signal();
+        if (newRequest == null) return;
+        requests.signal();
+        onRequest.run();
     }
 
     synchronized Optional<Message.Request> request() {

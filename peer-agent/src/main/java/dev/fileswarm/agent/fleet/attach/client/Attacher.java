@@ -3,9 +3,14 @@ package dev.fileswarm.agent.fleet.attach.client;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
+import dev.fileswarm.agent.fleet.attach.state.ConsumerAction;
+import dev.fileswarm.agent.fleet.attach.state.ConsumerMachine;
+import dev.fileswarm.agent.fleet.attach.state.ConsumerState;
 import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.serving.Workload;
+import dev.fileswarm.agent.fleet.serving.state.Verdict;
+import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Health;
@@ -14,10 +19,15 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer: keeps a link at a locked version of a subscribed folder, and with a workload follows the agent's switches. Not thread-safe. */
+/**
+ * A consumer: keeps a link at a locked version of a subscribed folder, and with a workload follows the agent's switches. It performs
+ * the actions of a {@link ConsumerMachine}. Not thread-safe.
+ */
 public final class Attacher implements AutoCloseable {
     /** Neither a mount nor a folder that does not exist yet can be watched. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -27,7 +37,7 @@ public final class Attacher implements AutoCloseable {
      *
      * @param workload without a command, the link stays at the first version
      */
-    public record Options(Path folder, Path link, String name, Workload.Options workload) {}
+    public record Options(Path folder, Path link, String name, WorkloadOptions workload) {}
 
     /** Hears what the user should know, on any thread. */
     public interface Listener {
@@ -52,14 +62,8 @@ public final class Attacher implements AutoCloseable {
     private final AgentConnection agent;
     private final Workload workload;
 
-    /** The version that a failed hook goes back to. */
-    private volatile long settled;
-
-    private long linked;
-    private volatile boolean isAttached;
-
-    /** Why the last hook failed. */
-    private Optional<String> problem = Optional.empty();
+    /** Null until there is a version. Other threads read it. */
+    private volatile @Nullable ConsumerState state;
 
     public Attacher(Options options, Listener listener) throws AgentException, IOException {
         this.options = options;
@@ -67,12 +71,14 @@ public final class Attacher implements AutoCloseable {
         this.point = new AttachPoint(options.folder());
         this.link = new ConsumerLink(point, options.link());
         this.locks = new VersionLocks(point);
-        this.agent = new AgentConnection(point, this::hello, listener);
+
         this.workload = new Workload(options.workload(), /* isStopping= */ () -> false, new WorkloadListener());
+        this.agent = new AgentConnection(point, this::hello, workload::wake, listener);
     }
 
     private Message.Hello hello() {
-        Workload.Options commands = options.workload();
+        WorkloadOptions commands = options.workload();
+        long settled = state().settled();
         if (!commands.monitorsHealth())
             return new Message.Hello(
                     options.name(), settled, commands.judgesSwitches() ? commands.timeoutSeconds() : 0);
@@ -90,52 +96,37 @@ public final class Attacher implements AutoCloseable {
 
     /** Whether the server takes requests, or without one, whether the link leads to a version. May be called by any thread. */
     public boolean isReady() {
-        return runsServer() ? workload.isReady() : isAttached && Files.exists(options.link());
+        if (runsServer()) return workload.isReady();
+        return state != null
+                && !(state().step() instanceof ConsumerState.Step.Starting)
+                && Files.exists(options.link());
     }
 
     /** Runs until the thread is interrupted. */
     public void run() throws AgentException, IOException, InterruptedException {
-        Reference tag = start();
-        while (true) {
-            if (agent.request().isEmpty()) workload.serve(linkedVersion(tag, linked, null));
-            Optional<Message.Request> request = agent.awaitRequest(POLL_INTERVAL);
-            if (request.isPresent()) serve(tag, request.get());
-            else locks.acquire(linked); // a folder that was wiped and downloaded again needs a new lock
-        }
-    }
-
-    private Reference start() throws AgentException, IOException, InterruptedException {
         workload.open(link.stateFolder());
         // The linked version may be what has killed the server, and nothing has it loaded any more.
         Optional<Long> before = runsServer() ? Optional.empty() : link.version();
         Optional<Long> fallback = before.isPresent() ? link.fallback() : Optional.empty();
         if (before.isPresent() && !locks.acquire(before.get()))
             listener.warn("v" + before.get() + " has been deleted since " + options.link() + " was last attached");
-        Reference tag = awaitVersion(fallback.or(() -> before));
-        // A server that has outlived an earlier run may have another version loaded.
-        boolean isHookDue = options.workload().onUpdate() != null
-                && before.isPresent()
-                && (fallback.isPresent() || before.get() != settled);
-        if (isHookDue) link.setFallback(settled);
-        else finishSwitch();
-        link.pointTo(settled);
-        linked = isHookDue ? before.get() : settled;
-        if (!isHookDue) workload.serve(linkedVersion(tag, linked, null));
-        agent.start();
-        isAttached = true;
-        listener.attached(tag, settled);
-        if (isHookDue && fallback.equals(Optional.of(settled))) goBack(tag);
-        else if (isHookDue) switchTo(tag, settled, /* isRevert= */ true);
-        return tag;
+        LinkedVersion first = awaitVersion(fallback.or(() -> before));
+        ConsumerMachine.Transition next =
+                ConsumerMachine.start(options.workload(), first.number(), before.orElse(null), fallback.orElse(null));
+        while (true) next = step(first.tag(), next);
     }
 
-    /** Settles on the preferred version or else on the live one, and returns the folder's tag. */
-    private Reference awaitVersion(Optional<Long> preferred) throws AgentException, IOException, InterruptedException {
+    /** Locks the preferred version, or else the live one. */
+    private LinkedVersion awaitVersion(Optional<Long> preferred)
+            throws AgentException, IOException, InterruptedException {
         String announced = "";
         while (true) {
             Optional<Reference> tag = point.tag();
             if (options.workload().monitorsHealth()) locks.announce();
-            if (tag.isPresent() && (trySettle(preferred) || trySettle(point.live()))) return tag.get();
+            for (Optional<Long> version : List.of(preferred, point.live())) {
+                if (tag.isPresent() && version.isPresent() && locks.acquire(version.get()))
+                    return linkedVersion(tag.get(), version.get(), null);
+            }
             String missing = FolderCheck.whatIsMissing(point);
             if (!missing.equals(announced)) listener.waitingFor(missing);
             announced = missing;
@@ -143,94 +134,74 @@ public final class Attacher implements AutoCloseable {
         }
     }
 
-    private boolean trySettle(Optional<Long> version) throws IOException, InterruptedException {
-        if (version.isEmpty() || !locks.acquire(version.get())) return false;
-        settled = version.get();
-        return true;
-    }
-
-    private void serve(Reference tag, Message.Request request) throws InterruptedException {
-        long version = request.version();
-        boolean isDone = version == linked && (problem.isEmpty() || request.isRevert());
-        agent.answer(version, isDone ? problem : switchTo(tag, version, request.isRevert()));
-        // The agent may be down, so a failed hook does not wait for its revert.
-        if (linked != settled && agent.request().isEmpty()) goBack(tag);
-    }
-
-    /**
-     * Undoes a switch that failed or was interrupted. If the hook fails in this direction too, a rollback ends at its target, so that
-     * the server recovers at its next start. The channel does not mark rollbacks, so any switch to an earlier version counts as one.
-     */
-    private void goBack(Reference tag) throws InterruptedException {
-        long target = linked;
-        if (switchTo(tag, settled, /* isRevert= */ true).isEmpty() || target >= settled) return;
-        boolean agentDecides = agent.request()
-                .filter(next -> next.isRevert() || next.version() != settled)
-                .isPresent();
+    /** Performs the actions of one step, and returns the next. */
+    private ConsumerMachine.Transition step(Reference tag, ConsumerMachine.Transition transition)
+            throws IOException, InterruptedException {
+        state = transition.state();
         try {
-            if (agentDecides || !trySettle(Optional.of(target))) return;
-            link.setFallback(target);
-            workload.beforeSwitch(target);
-            link.pointTo(target);
-            linked = target;
-            listener.warn(subject() + " failed in both directions; " + options.link() + " stays at v" + target);
+            Verdict verdict = Verdict.NONE;
+            for (ConsumerAction action : transition.actions()) verdict = perform(tag, action);
+            return ConsumerMachine.advance(state(), agent.request().orElse(null), verdict);
         } catch (IOException e) {
-            listener.warn(
+            long target = state().target().orElseThrow(() -> e);
+            return ConsumerMachine.fail(
+                    state(),
+                    agent.request().orElse(null),
                     StoreException.of(e, "link to", point.folderOf(target)).problem());
         }
     }
 
-    /** Returns why the switch failed. */
-    private Optional<String> switchTo(Reference tag, long version, boolean isRevert) throws InterruptedException {
-        Optional<String> failure;
-        try {
-            failure = linkAndRunHook(tag, version, isRevert);
-        } catch (IOException e) {
-            failure = Optional.of("could not be run: "
-                    + StoreException.of(e, "link to", point.folderOf(version)).problem());
+    private Verdict perform(Reference tag, ConsumerAction action) throws IOException, InterruptedException {
+        switch (action) {
+            case ConsumerAction.Enter enter -> {
+                return enter(tag, enter);
+            }
+            case ConsumerAction.Connect _ -> agent.start();
+            case ConsumerAction.AwaitRequest _ -> awaitRequest();
+            case ConsumerAction.Lock(long version) -> lock(version);
+            case ConsumerAction.SetFallback(long version) -> link.setFallback(version);
+            case ConsumerAction.Leave(long version) -> workload.beforeSwitch(version);
+            case ConsumerAction.Link(long version) -> link.pointTo(version);
+            case ConsumerAction.Settle(long version) -> settle(version);
+            case ConsumerAction.Serve(long version) -> workload.serve(linkedVersion(tag, version, null));
+            case ConsumerAction.Retry _ -> workload.retry();
+            case ConsumerAction.Answer answer -> agent.answer(answer.version(), Optional.ofNullable(answer.problem()));
+            case ConsumerAction.Announce(long version) -> listener.attached(tag, version);
+            case ConsumerAction.Warn(String problem) -> listener.warn(problem);
         }
-        if (failure.isPresent()) listener.warn(subject() + " for v" + version + " " + failure.get());
-        else listener.attached(tag, version);
-        return failure;
+        return Verdict.NONE;
     }
 
-    private String subject() {
-        return options.workload().monitorsHealth() ? "the switch" : "the hook";
+    /** A request ends the wait at once. Meanwhile, a folder that was wiped and downloaded again needs a new lock. */
+    private void awaitRequest() throws IOException, InterruptedException {
+        while (agent.awaitRequest(POLL_INTERVAL).isEmpty()) locks.acquire(state().linked());
     }
 
-    private Optional<String> linkAndRunHook(Reference tag, long version, boolean isRevert)
-            throws IOException, InterruptedException {
+    private void lock(long version) throws IOException, InterruptedException {
         if (!locks.acquire(version))
             throw new NoSuchFileException(point.folderOf(version).toString());
-        Hook.Run run =
-                new Hook.Run(linkedVersion(tag, version, linked == version ? null : linked), link.hookLog(), isRevert);
-        Workload.Wait wait = isRevert || version <= linked ? Workload.Wait.LENIENT : Workload.Wait.STRICT;
-        if (isRevert) settled = version;
-        link.setFallback(settled);
-        workload.beforeSwitch(version);
-        link.pointTo(version);
-        linked = version;
-        Workload.Verdict verdict = workload.afterSwitch(
-                run,
-                wait,
-                () -> agent.request().filter(next -> next.version() != version).isPresent());
-        problem = options.workload().monitorsHealth()
-                ? verdict.problem().map(why -> "failed: " + why)
-                : Optional.ofNullable(verdict.hookProblem());
-        if (problem.isEmpty()) {
-            settled = version;
-            finishSwitch();
-        }
-        return problem;
+    }
+
+    private Verdict enter(Reference tag, ConsumerAction.Enter enter) throws InterruptedException {
+        return workload.afterSwitch(
+                new Hook.Run(linkedVersion(tag, enter.version(), enter.former()), link.hookLog(), enter.isRevert()),
+                enter.waiting(),
+                () -> agent.request()
+                        .filter(next -> next.version() != enter.version())
+                        .isPresent());
+    }
+
+    private ConsumerState state() {
+        return Objects.requireNonNull(state);
     }
 
     private LinkedVersion linkedVersion(Reference tag, long version, @Nullable Long former) {
         return new LinkedVersion(tag, options.link(), point.folderOf(version), version, former);
     }
 
-    private void finishSwitch() throws IOException {
+    private void settle(long version) throws IOException {
         link.clearFallback();
-        locks.releaseAllBut(settled);
+        locks.releaseAllBut(version);
     }
 
     @Override

@@ -94,7 +94,21 @@ final class AttachedConsumer {
     }
 
     void ask(long wanted, boolean isRevert, long nowNanos) {
-        request = new Message.Request(request == null ? 1 : request.id() + 1, wanted, isRevert);
+        send(new Message.Request(nextId(), wanted, isRevert), nowNanos);
+    }
+
+    /** Asks for a restart if its server is unhealthy. A consumer before 0.6.0 only answers. */
+    void restartIfUnhealthy(long live, long nowNanos) {
+        if (runsServer() && hasAnswered(live) && health != null && health.is(Health.Status.UNHEALTHY))
+            send(new Message.Request(nextId(), live, /* isRevert= */ false, /* isRetry= */ true), nowNanos);
+    }
+
+    private long nextId() {
+        return request == null ? 1 : request.id() + 1;
+    }
+
+    private void send(Message.Request next, long nowNanos) {
+        request = next;
         problem = null;
         sinceNanos = nowNanos;
         Objects.requireNonNull(outbox).accept(request);
@@ -115,7 +129,7 @@ final class AttachedConsumer {
     void report(Health reported) {
         health = reported.reason() == null
                 ? reported
-                : Health.unhealthy(reported.version(), name + ": " + quote(reported.reason()));
+                : new Health(reported.status(), reported.version(), name + ": " + quote(reported.reason()));
     }
 
     void forgetHealth() {
@@ -211,7 +225,10 @@ final class AttachedConsumer {
         return Optional.ofNullable(problem);
     }
 
+    /** A server that was asked to restart counts as starting, so that its former trouble does not fail the retry. */
     Optional<Health> health() {
+        if (health != null && request != null && request.isRetry() && isBusy())
+            return Optional.of(Health.starting(request.version()));
         return Optional.ofNullable(health);
     }
 

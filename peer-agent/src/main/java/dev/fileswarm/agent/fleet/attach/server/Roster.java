@@ -9,9 +9,11 @@ import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -55,6 +57,10 @@ public final class Roster {
         final Kind kind;
         final boolean isInTurn;
         final List<AttachedConsumer> awaited = new ArrayList<>();
+
+        /** The consumers that have died in this rollback. Their word does not bring back the version that it leaves. */
+        final Set<AttachedConsumer> dead = new HashSet<>();
+
         boolean isLastRound;
         boolean isAccepted;
 
@@ -187,12 +193,15 @@ public final class Roster {
                 && change.isInTurn
                 && change.failure == null
                 && health.version() == change.version
+                && health.is(Health.Status.UNHEALTHY)
                 && !consumer.isBusy()) change.failure = health.reason();
     }
 
     /** Notes that a consumer has died or broken the protocol. */
     synchronized void disconnect(AttachedConsumer consumer, String cause, boolean mayReturn) {
         if (consumer.runsServer()) noteHealth(consumer, vanished.add(consumer));
+        if (change != null && change.kind != Kind.REVERT && !change.isInTurn && consumer.isSwitching())
+            change.dead.add(consumer);
         consumer.forgetHealth();
         endConnection(consumer, cause, mayReturn);
     }
@@ -255,6 +264,7 @@ public final class Roster {
         boolean isRevert = kind == Kind.REVERT;
         Switch begun = new Switch(version, kind, /* isInTurn= */ !isRevert && !isRollback);
         for (AttachedConsumer consumer : hooked()) {
+            if (isRevert && change != null && change.dead.contains(consumer)) continue;
             if (!isRevert) consumer.clearFailure();
             if (!isRevert || (consumer.isConnected() && !consumer.isUnresponsive())) begun.awaited.add(consumer);
             boolean awaitsTurn = begun.isInTurn && consumer.runsServer() && !consumer.isAskedFor(version);
@@ -273,6 +283,13 @@ public final class Roster {
         live = version;
         hasSettled = true;
         advance();
+    }
+
+    /** Asks the consumers to restart their unhealthy servers, and returns true, unless no version is live. */
+    public synchronized boolean restartUnhealthy() {
+        if (live == null) return false;
+        for (AttachedConsumer consumer : consumers) consumer.restartIfUnhealthy(live, clock.nanos());
+        return true;
     }
 
     /** Clears the failures, and asks each failed consumer again to use the live version. */
@@ -391,6 +408,15 @@ public final class Roster {
         return Stream.concat(consumers.stream().flatMap(consumer -> consumer.health().stream()), vanished.health())
                 .min(Comparator.comparingInt((Health health) -> precedence.indexOf(health.status()))
                         .thenComparing(health -> !Objects.equals(wanted, health.version())));
+    }
+
+    /** The last failure of a starting server's check. */
+    public synchronized Optional<String> startDetail() {
+        return consumers.stream()
+                .flatMap(consumer -> consumer.health().stream())
+                .filter(health -> health.is(Health.Status.STARTING))
+                .flatMap(health -> Stream.ofNullable(health.reason()))
+                .findFirst();
     }
 
     /** Whether the {@link #ARRIVAL_TIME} has passed and every known consumer is connected. */

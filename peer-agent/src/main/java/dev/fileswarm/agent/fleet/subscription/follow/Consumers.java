@@ -69,7 +69,7 @@ final class Consumers implements AutoCloseable {
     /** The first report must name the earlier consumers, or the tracker would take the machine for one without hooks. */
     private synchronized void recall() {
         shown = rosterFile.read();
-        listener.accept(new ConsumerView(shown, null, null));
+        listener.accept(new ConsumerView(shown, null, null, null));
     }
 
     /** Opens the folder to consumers, or closes it, as the subscription says. Restores what has been deleted since the last call. */
@@ -99,6 +99,11 @@ final class Consumers implements AutoCloseable {
     void pursue(Goal goal) {
         if (lastGoal != null && !lastGoal.isSameTry(goal)) roster.retry();
         lastGoal = goal;
+    }
+
+    /** May be called by any thread. */
+    void restartUnhealthy() {
+        if (roster.restartUnhealthy()) publish();
     }
 
     boolean haveReconnected() {
@@ -148,7 +153,8 @@ final class Consumers implements AutoCloseable {
         listener.accept(new ConsumerView(
                 attachments,
                 roster.obstacle().map(Consumers::statusOf).orElse(null),
-                roster.health().orElse(null)));
+                roster.health().orElse(null),
+                roster.startDetail().orElse(null)));
         activity.signal();
     }
 

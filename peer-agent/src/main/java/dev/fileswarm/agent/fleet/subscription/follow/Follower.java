@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription.follow;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.serving.Workload;
+import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.fleet.subscription.state.Action;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
@@ -44,6 +45,7 @@ public final class Follower extends FolderWorker {
             SubscriberState state, @Nullable Refusal refusal, SubscriberProgress progress, long importedBytes) {}
 
     private final Workload workload;
+    private final Consumers consumers;
     private final Performer performer;
 
     @GuardedBy("this")
@@ -60,10 +62,10 @@ public final class Follower extends FolderWorker {
         super(subscription, name, context);
         this.state = SubscriberState.initial(
                 new Setup(subscription, reference, context.artifacts().ownKey().toString()), isRetry);
-        Consumers consumers = new Consumers(
+        this.consumers = new Consumers(
                 subscription, reference, context, activity, view -> observe(new Event.ConsumersChanged(view)));
         this.workload = new Workload(
-                new Workload.Options(
+                new WorkloadOptions(
                         subscription.onUpdate(),
                         subscription.check(),
                         subscription.server(),
@@ -108,6 +110,11 @@ public final class Follower extends FolderWorker {
 
     /** Sets the goal, or clears it if the tag does not exist. A live version that has been deleted or unlinked since is restored. */
     public void assign(@Nullable Goal goal) {
+        // First, so that no report of the new attempt has the health that the retry is meant to cure.
+        if (goal != null && goal.retries(snapshot().state().goal())) {
+            workload.retry();
+            consumers.restartUnhealthy();
+        }
         boolean isLive;
         synchronized (this) {
             Goal former = state.goal();
@@ -193,7 +200,7 @@ public final class Follower extends FolderWorker {
                 new SubscriberProgress(cause.state(), size, size, 0, activity.receivedBytes(), null);
             default -> SubscriberProgress.waiting(null);
         };
-        return figures.in(cause.state(), state.status().reason()).withStep(download.step());
+        return figures.in(cause.state(), state.reason()).withStep(download.step());
     }
 
     private final class WorkloadListener implements Workload.Listener {

@@ -5,6 +5,8 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.serving.Workload;
+import dev.fileswarm.agent.fleet.serving.state.Verdict;
+import dev.fileswarm.agent.fleet.serving.state.Wait;
 import dev.fileswarm.agent.fleet.subscription.folder.Activity;
 import dev.fileswarm.agent.fleet.subscription.folder.Changes;
 import dev.fileswarm.agent.fleet.subscription.folder.KeptVersions;
@@ -212,6 +214,7 @@ final class Performer implements AutoCloseable {
     }
 
     private void link(@Nullable Long version) throws IOException, InterruptedException {
+        activity.onCancel(workload::wake);
         workload.beforeSwitch(version);
         folder().link(version);
     }
@@ -223,18 +226,15 @@ final class Performer implements AutoCloseable {
                 linked(change.version(), change.keepsLink() ? null : change.from()),
                 folder().hookLog(),
                 change.isRevert());
-        Workload.Verdict verdict =
-                workload.afterSwitch(run, waitFor(change), () -> activity.isCancelled() && !activity.isStopping());
+        Verdict verdict = workload.afterSwitch(
+                run,
+                Wait.of(change.leavesVersion(), change.goesBack()),
+                () -> activity.isCancelled() && !activity.isStopping());
         Optional<String> own = verdict.problem();
         Optional<String> attached = own.isEmpty() || change.isRevert() ? consumers.runHooks(change) : Optional.empty();
         consumers.publish();
         return new Event.HooksEnded(
                 own.or(() -> attached).orElse(null), verdict.isAccepted() || consumers.haveAccepted());
-    }
-
-    private static Workload.Wait waitFor(FolderRecord.Switch change) {
-        if (change.from() == null || change.keepsLink()) return Workload.Wait.NONE;
-        return change.isRevert() || change.returnsToLastGood() ? Workload.Wait.LENIENT : Workload.Wait.STRICT;
     }
 
     private LinkedVersion linked(long version, @Nullable Long former) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,8 +25,17 @@ public record Agents(List<Verdict> verdicts, @Nullable LastSwitch lastSwitch) {
      */
     public record Verdict(String agent, long version, boolean isConfirmed) {}
 
-    /** The agent that has begun the last switch, and the counter of the move that it was following. */
-    public record LastSwitch(String agent, long counter) {}
+    /**
+     * The agent that has begun the last switch, and the counter of the move that it was following.
+     *
+     * @param canary true if the machine has switched as a canary of that move; otherwise null
+     */
+    public record LastSwitch(
+            String agent,
+            long counter,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean canary) {}
 
     public Agents {
         verdicts = List.copyOf(verdicts);
@@ -54,6 +64,15 @@ public record Agents(List<Verdict> verdicts, @Nullable LastSwitch lastSwitch) {
         return lastSwitch != null && lastSwitch.counter() == goal.counter();
     }
 
+    /** A halted rollout no longer tells a machine that it was a canary. */
+    boolean wasCanaryOf(long counter) {
+        return lastSwitch != null && lastSwitch.counter() == counter && lastSwitch.canary() != null;
+    }
+
+    Agents asCanaryOf(Setup setup, long counter) {
+        return new Agents(verdicts, new LastSwitch(setup.agent(), counter, /* canary= */ true));
+    }
+
     /** A success without a hook of the agent's own is not recorded, so that a hook which is added later runs. */
     Agents withVerdict(Setup setup, @Nullable Long version, boolean isConfirmed) {
         Agents others = without(setup);
@@ -78,7 +97,10 @@ public record Agents(List<Verdict> verdicts, @Nullable LastSwitch lastSwitch) {
         Agents next = verdictOf(setup)
                 .map(verdict -> withVerdict(setup, verdict.version(), /* isConfirmed= */ false))
                 .orElse(this);
-        return new Agents(next.verdicts, new LastSwitch(setup.agent(), Math.abs(change.counter())));
+        long counter = Math.abs(change.counter());
+        return wasCanaryOf(counter)
+                ? next.asCanaryOf(setup, counter)
+                : new Agents(next.verdicts, new LastSwitch(setup.agent(), counter, null));
     }
 
     /** An agent that starts has no outdated goal, and its predecessor may have followed another tag. */

@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param obstacle why one of them is not at the live version; null if all are
  * @param health null if none has a check or a server
+ * @param startDetail the last failure of a starting server's check
  */
 public record ConsumerView(
         List<Attachment> attachments,
         @Nullable Status obstacle,
-        @Nullable Health health) {
+        @Nullable Health health,
+        @Nullable String startDetail) {
 
-    static final ConsumerView NONE = new ConsumerView(List.of(), null, null);
+    static final ConsumerView NONE = new ConsumerView(List.of(), null, null, null);
 
     boolean hasHook() {
         return attachments.stream().anyMatch(Attachment::judgesNextSwitch);

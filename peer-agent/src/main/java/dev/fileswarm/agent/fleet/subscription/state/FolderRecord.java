@@ -94,6 +94,16 @@ public record FolderRecord(
             return from != null && to != null && to.equals(lastGood);
         }
 
+        /** Whether there is another version to return to. */
+        public boolean leavesVersion() {
+            return from != null && !keepsLink();
+        }
+
+        /** Whether this is a revert or a rollback. */
+        public boolean goesBack() {
+            return isRevert || returnsToLastGood();
+        }
+
         Switch resumed() {
             return new Switch(from, to, counter, attempt, isRevert, /* wasResumed= */ true, lastGood);
         }

@@ -120,6 +120,11 @@ public record Goal(
         return counter == other.counter && attempt == other.attempt;
     }
 
+    /** Whether {@code rollout retry} has been run since the former goal. */
+    public boolean retries(@Nullable Goal former) {
+        return former != null && counter == former.counter && attempt > former.attempt;
+    }
+
     /** Whether the version should be downloaded now. */
     boolean needs(ArtifactVersion candidate) {
         return isSame(fallback, candidate) || (!isHalted() && isSame(version, candidate));

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Failure;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.protocol.rollout.Health;
@@ -42,13 +43,28 @@ public record SubscriberState(
         return thisTry.status();
     }
 
-    /** The worse of its own health and its consumers'. Null while there is no check or server. */
+    /** The status's reason. While the machine waits for a server on the goal's version, it ends with the last failure of the check. */
+    public Advice reason() {
+        Health own = vitals.own();
+        String detail = own != null && own.is(Health.Status.STARTING) ? own.reason() : consumers.startDetail();
+        Health health = health();
+        boolean waits = switch (status().cause()) {
+            case HOOK_RUNNING -> step instanceof Step.Switching;
+            case SERVER_STARTING, CONSUMER_BEHIND -> true;
+            case LIVE -> health != null && health.is(Health.Status.STARTING);
+            default -> false;
+        };
+        return waits && detail != null ? Advice.of(Wording.AWAITING_SERVER + "; " + detail) : status().reason();
+    }
+
+    /** The worse of its own health and its consumers', with a reason only if it is unhealthy. Null while there is no check or server. */
     public @Nullable Health health() {
         Health own = vitals.own();
         Health attached = consumers.health();
         boolean isAttachedWorse = own == null
                 || (attached != null && attached.is(Health.Status.UNHEALTHY) && !own.is(Health.Status.UNHEALTHY));
-        return isAttachedWorse ? attached : own;
+        Health worse = isAttachedWorse ? attached : own;
+        return worse != null && worse.is(Health.Status.STARTING) ? Health.starting(worse.version()) : worse;
     }
 
     /** Whether the machine gives up its turn as a canary. */
@@ -137,7 +153,7 @@ public record SubscriberState(
     /** The vitals, with what the present state adds to them. Trouble during a switch is left to that switch's verdict. */
     Vitals updatedVitals() {
         boolean isCanary = goal != null
-                && goal.isAtCanaries()
+                && (goal.isAtCanaries() || record().knownAgents().wasCanaryOf(goal.counter()))
                 && record().knownAgents().hasSwitchedFor(goal)
                 && folder.linksTo(goal.version());
         Health trouble = Stream.concat(Stream.ofNullable(vitals.trouble()), Stream.ofNullable(health()))

@@ -38,7 +38,7 @@ record Vitals(
     Optional<Status> obstacle() {
         if (own == null || hasAnswered) return Optional.empty();
         return Optional.of(
-                own.reason() == null
+                !own.is(Health.Status.UNHEALTHY) || own.reason() == null
                         ? Status.of(Cause.SERVER_STARTING, Wording.AWAITING_SERVER)
                         : Status.of(Cause.START_FAILED, own.reason()));
     }

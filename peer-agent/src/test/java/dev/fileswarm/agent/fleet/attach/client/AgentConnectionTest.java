@@ -32,7 +32,7 @@ class AgentConnectionTest implements Attacher.Listener {
         Message.Hello hello = new Message.Hello("web", 1, 60, Message.Role.SERVER, 25);
         Health health = Health.unhealthy(1, "two\nlines");
         try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-                AgentConnection consumer = new AgentConnection(point, () -> hello, this)) {
+                AgentConnection consumer = new AgentConnection(point, () -> hello, () -> {}, this)) {
             point.bind(listener);
             if (!wasDowngraded) Files.delete(folder.resolve(".attach/health"));
             consumer.report(health);
@@ -60,7 +60,7 @@ class AgentConnectionTest implements Attacher.Listener {
         AttachPoint point = new AttachPoint(folder);
         point.enable(Reference.parse("anna/app"));
         Message.Hello hello = new Message.Hello("web", 1, 60);
-        AgentConnection consumer = new AgentConnection(point, () -> hello, this);
+        AgentConnection consumer = new AgentConnection(point, () -> hello, () -> {}, this);
         try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             point.bind(listener);
             consumer.start();

@@ -61,7 +61,7 @@ class SubscriberMachineTest {
     @ValueSource(booleans = {false, true})
     void a_canary_withdraws_only_before_its_switch_and_a_returning_hook_does_not_undo_that(boolean hasBegun) {
         Event hooked = new Event.ConsumersChanged(
-                new ConsumerView(List.of(new Attachment("web", 1L, true, false)), null, null));
+                new ConsumerView(List.of(new Attachment("web", 1L, true, false)), null, null, null));
         start(PLAIN.asAttachable(), goal(2, Phase.CANARY));
         hear(hooked, new Event.Examined(null));
         if (hasBegun) hear(new Event.Done());
@@ -107,6 +107,7 @@ class SubscriberMachineTest {
         beginRollback(PLAIN.asAttachable());
         hear(new Event.ConsumersChanged(new ConsumerView(
                 List.of(new Attachment("survivor", 1L, true, false), new Attachment("dead", 2L, true, true)),
+                null,
                 null,
                 null)));
 

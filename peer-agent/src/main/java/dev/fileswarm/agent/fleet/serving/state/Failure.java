@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.fleet.serving;
+package dev.fileswarm.agent.fleet.serving.state;
 
 /**
  * How a run of a check or a server has failed.
@@ -7,16 +7,16 @@ package dev.fileswarm.agent.fleet.serving;
  * @param output the end of its output; may be empty
  * @param isMistyped whether the shell could not run the command, so that waiting will not help
  */
-record Failure(String what, String output, boolean isMistyped) {
+public record Failure(String what, String output, boolean isMistyped) {
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
     private static final int KILLED = 128 + 9;
 
-    static Failure of(String what, String output) {
+    public static Failure of(String what, String output) {
         return new Failure(what, output, /* isMistyped= */ false);
     }
 
-    static Failure ofExit(int status, String output) {
+    public static Failure ofExit(int status, String output) {
         String hint = switch (status) {
             case 0 -> " (it must stay in the foreground)";
             case NOT_EXECUTABLE -> " (its command is not executable; try chmod +x)";
@@ -28,7 +28,7 @@ record Failure(String what, String output, boolean isMistyped) {
                 "exited with status " + status + hint, output, status == NOT_EXECUTABLE || status == NOT_FOUND);
     }
 
-    String text() {
+    public String text() {
         return output.isEmpty() ? what : what + ": " + output;
     }
 }
