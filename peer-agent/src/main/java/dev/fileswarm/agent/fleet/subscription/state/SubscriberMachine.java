@@ -263,7 +263,7 @@ public final class SubscriberMachine {
             return;
         }
         tell(wording.resumed(change.version()));
-        switchTo(change.resumed());
+        switchTo(state.record(), change.resumed());
     }
 
     /** Chooses what to do with a folder that has no pending switch. */
@@ -272,8 +272,7 @@ public final class SubscriberMachine {
             state = state.with(state.memory().retried());
             save(state.record().retried());
         }
-        Long linked = state.folder().linked();
-        if (linked != null && setup.subscription().monitorsHealth()) actions.add(new Action.Serve(linked));
+        serveLinkedVersion();
         Goal goal = state.goal();
         Optional<Failure> failure = state.failureOfGoal();
         Optional<Health> trouble = state.troubleAsCanary();
@@ -283,6 +282,11 @@ public final class SubscriberMachine {
         else if (failure.isPresent()) holdFailure(goal, failure.get());
         else if (trouble.isPresent()) leaveAsCanary(goal, trouble.get());
         else firstVersionFor(goal).ifPresentOrElse(this::stage, () -> pursue(goal));
+    }
+
+    private void serveLinkedVersion() {
+        Long linked = state.folder().linked();
+        if (linked != null && setup.subscription().monitorsHealth()) actions.add(new Action.Serve(linked));
     }
 
     /** The failure halts the rollout. A last good version that is not on disk can be downloaded after that. */
@@ -373,19 +377,23 @@ public final class SubscriberMachine {
 
     private void beginSwitch(Target target) {
         if (target.isCanaryTurn()) state = state.with(state.thisTry().with(Try.Turn.TAKEN));
+        FolderRecord record = state.record()
+                .withAgents(known -> target.isCanaryTurn() ? known.asCanaryOf(setup, target.counter()) : known);
         Long from = state.versionBefore(target);
-        switchTo(new Switch(
-                from,
-                target.number(),
-                target.counter(),
-                target.goal().attempt(),
-                /* isRevert= */ false,
-                null,
-                target.lastGood(from).orElse(null)));
+        switchTo(
+                record,
+                new Switch(
+                        from,
+                        target.number(),
+                        target.counter(),
+                        target.goal().attempt(),
+                        /* isRevert= */ false,
+                        null,
+                        target.lastGood(from).orElse(null)));
     }
 
-    private void switchTo(Switch change) {
-        save(state.record().failed(null).switching(change, setup));
+    private void switchTo(FolderRecord record, Switch change) {
+        save(record.failed(null).switching(change, setup));
         actions.add(new Action.Link(change.to()));
         if (state.hasHook()) tell(wording.runningHook(change.version()));
         enter(new Step.Switching(change), new Action.RunHooks(change));
@@ -525,6 +533,8 @@ public final class SubscriberMachine {
 
     /** Only an error in an update holds until the next try. Any other ends with its cause. */
     private void afterError(Status problem) {
+        // The switch may have stopped the server, and the next pass may be unable to open the folder.
+        if (state.step() instanceof Step.InHook || state.step() instanceof Step.Settling) serveLinkedVersion();
         if (problem.cause() != Cause.IO_ERROR) {
             restAfter(problem);
             return;
