@@ -1,8 +1,10 @@
 package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.fleet.serving.state.ServerPhase;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.Step;
 import dev.fileswarm.protocol.rollout.Phase;
@@ -62,6 +64,30 @@ class RolloutSimulationTest {
                         .distinct())
                 .containsAll(List.of(ServingFleet.Occurrence.values()))
                 .contains(Cause.SERVER_STARTING, Cause.START_FAILED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void through_restarts_servers_never_overlap_live_is_true_and_a_machine_ends_on_a_version_that_answers(
+            RestartedMachine.Command command) {
+        assertThat(IntStream.range(0, SEEDS)
+                        .mapToObj(seed -> new RestartedMachine(seed, command).run())
+                        .flatMap(Set::stream)
+                        .distinct())
+                .containsAll(List.of(ServerPhase.class.getDeclaredClasses()))
+                .contains(ServingFleet.Occurrence.CANARY_WENT_BACK);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_simulation_finds_a_supervisor_that_forgets_its_good_version_in_a_restart(
+            RestartedMachine.Command command) {
+        assertThatThrownBy(() -> IntStream.range(0, SEEDS).forEach(seed -> {
+                    RestartedMachine machine = new RestartedMachine(seed, command);
+                    machine.forgetsAnswers = true;
+                    machine.run();
+                }))
+                .hasMessageContaining(RestartedMachine.ENDS_WELL);
     }
 
     @Test

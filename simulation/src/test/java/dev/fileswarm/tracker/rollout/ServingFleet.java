@@ -4,6 +4,8 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.protocol.rollout.State;
+import dev.fileswarm.tracker.rollout.SimulatedHost.Behavior;
+import dev.fileswarm.tracker.rollout.SimulatedHost.Fault;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,9 +27,12 @@ final class ServingFleet {
         KILLED_BY_VERSION
     }
 
-    private static final int SOAK_SECONDS = 12;
+    /** A version that fails this soon is noticed within the soak. */
+    private static final int CAUGHT_SECONDS = 12;
+
+    private static final int SOAK_SECONDS = CAUGHT_SECONDS + SimulatedSupervisor.DETECTION_SECONDS;
     private static final int LEASE_SECONDS = 15;
-    private static final int TROUBLED_SECONDS = 300;
+    private static final int TROUBLED_SECONDS = 450;
 
     private final Set<Object> seen = new HashSet<>();
     private final SplittableRandom random;
@@ -37,9 +42,6 @@ final class ServingFleet {
 
     /** For how many seconds each bad version works on a machine. */
     private final Map<Long, Integer> lifetimes = new HashMap<>();
-
-    /** The machines whose servers fail on every version, for lack of something else. */
-    private final Set<String> cutOff = new HashSet<>();
 
     /** The machines whose supervisors are dead. They look online until their leases end. */
     private final Set<SimulatedAgent> killed = new HashSet<>();
@@ -56,13 +58,21 @@ final class ServingFleet {
         fleet = tracker.fleet;
         batch = random.nextInt(3) == 0 ? null : "1";
         for (int i = random.nextInt(3, 6); i > 0; i--) {
-            String name = "m" + i;
             new SimulatedAgent(
-                    name,
+                    "m" + i,
                     tracker,
-                    new SimulatedServer((version, seconds) ->
-                            !cutOff.contains(name) && seconds < lifetimes.getOrDefault(version, Integer.MAX_VALUE)));
+                    new SimulatedHost(tracker, this::behaviorOf),
+                    SimulatedSupervisor.options(/* reloads= */ false, random.nextBoolean(), 0),
+                    /* attaches= */ false);
         }
+    }
+
+    private Behavior behaviorOf(long version) {
+        return new Behavior(
+                1,
+                lifetimes.getOrDefault(version, Integer.MAX_VALUE),
+                version % 3 == 0 ? Fault.CRASH : Fault.HANG,
+                false);
     }
 
     /** Returns the steps, causes and occurrences that the run has reached. */
@@ -84,13 +94,13 @@ final class ServingFleet {
     }
 
     private void sufferOutage() {
-        fleet.forEach(agent -> cutOff.add(agent.name));
+        fleet.forEach(agent -> agent.host.isCutOff = true);
         fleet.getFirst().restart();
         passSecondsInContact();
         tracker.require(
                 fleet.stream().allMatch(agent -> agent.folder.linked == tracker.version()),
                 "an outage moves no released fleet");
-        cutOff.clear();
+        fleet.forEach(agent -> agent.host.isCutOff = false);
         settle("the fleet recovers from an outage by itself");
     }
 
@@ -114,17 +124,17 @@ final class ServingFleet {
 
     private void disturb() {
         SimulatedAgent agent = fleet.get(random.nextInt(fleet.size()));
-        switch (random.nextInt(100)) {
+        switch (random.nextInt(150)) {
             case 0, 1 -> pushAnyVersion();
             case 2 -> rollBack();
             case 3, 4 -> retry();
             case 5, 6 -> promote();
-            case 7, 8 -> cutOff.add(agent.name);
+            case 7, 8 -> agent.host.isCutOff = true;
             case 9 -> kill(agent);
             case 10 -> trackerAwaySeconds = random.nextInt(2, 2 * SOAK_SECONDS);
             default -> {
                 if (random.nextBoolean()) {
-                    cutOff.remove(agent.name);
+                    agent.host.isCutOff = false;
                     killed.remove(agent);
                 }
             }
@@ -134,7 +144,7 @@ final class ServingFleet {
     private void repair() {
         killsSupervisor = false;
         trackerAwaySeconds = 0;
-        cutOff.clear();
+        fleet.forEach(agent -> agent.host.isCutOff = false);
         killed.clear();
     }
 
@@ -180,18 +190,18 @@ final class ServingFleet {
             tracker.require(second < 300 && tracker.state().phase() != Phase.HALTED, promise);
             passSecond();
         }
-        fleet.forEach(this::contact);
+        fleet.forEach(SimulatedAgent::contact);
     }
 
     private boolean isSettled() {
         return tracker.state().phase() == Phase.RELEASED
-                && fleet.stream().allMatch(agent -> agent.isLive() && agent.server.answersFrom(tracker.version()));
+                && fleet.stream().allMatch(agent -> agent.isLive() && agent.isHealthyOn(tracker.version()));
     }
 
     private void passSecondsInContact() {
-        for (int second = 0; second < 6; second++) {
+        for (int second = 0; second < 2 * SimulatedSupervisor.DETECTION_SECONDS; second++) {
             passSecond();
-            fleet.forEach(this::contact);
+            fleet.forEach(SimulatedAgent::contact);
         }
     }
 
@@ -199,8 +209,9 @@ final class ServingFleet {
         tracker.now = tracker.now.plusSeconds(1);
         boolean isTrackerUp = trackerAwaySeconds == 0;
         for (SimulatedAgent agent : fleet) {
+            agent.host.passSecond();
             if (!killed.contains(agent)) work(agent);
-            if (isTrackerUp && !killed.contains(agent) && random.nextInt(3) > 0) contact(agent);
+            if (isTrackerUp && !killed.contains(agent) && random.nextInt(3) > 0) agent.contact();
             agent.online = agent.seenAt.plusSeconds(LEASE_SECONDS).isAfter(tracker.now);
         }
         if (isTrackerUp) {
@@ -214,21 +225,14 @@ final class ServingFleet {
     }
 
     private void work(SimulatedAgent agent) {
-        agent.server.passSecond();
-        if (killsSupervisor && agent.server.failsOn(tracker.version())) {
+
+        if (killsSupervisor && agent.host.failsOn(tracker.version())) {
             kill(agent);
             seen.add(Occurrence.KILLED_BY_VERSION);
             return;
         }
-        agent.noteHealth();
-        for (int ticks = random.nextInt(3, 12); ticks > 0; ticks--) agent.work(/* fails= */ false);
-    }
 
-    private void contact(SimulatedAgent agent) {
-        agent.online = true;
-        agent.seenAt = tracker.now;
-        agent.hear();
-        agent.report();
+        for (int ticks = random.nextInt(3, 12); ticks > 0; ticks--) agent.work(/* fails= */ false);
     }
 
     private void advance() {
@@ -266,7 +270,7 @@ final class ServingFleet {
                 servedSeconds + 1 >= SOAK_SECONDS,
                 "a soak counts neither an outage of the tracker nor an earlier attempt");
         tracker.require(
-                lifetimes.getOrDefault(tracker.version(), SOAK_SECONDS) >= SOAK_SECONDS,
+                lifetimes.getOrDefault(tracker.version(), CAUGHT_SECONDS) >= CAUGHT_SECONDS,
                 "a version that fails within the soak stops at its canaries");
         seen.add(Occurrence.SOAK_SERVED);
     }

@@ -1,5 +1,8 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.agent.fleet.serving.state.Verdict;
+import dev.fileswarm.agent.fleet.serving.state.Wait;
+import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.fleet.subscription.state.Action;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.ConsumerView;
@@ -13,10 +16,10 @@ import dev.fileswarm.agent.fleet.subscription.state.SubscriberMachine;
 import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
 import dev.fileswarm.agent.fleet.subscription.state.Target;
 import dev.fileswarm.agent.service.Attachment;
-import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.protocol.rollout.Report;
 import java.time.Instant;
@@ -39,18 +42,7 @@ final class SimulatedAgent {
             new Subscription("anna/model", "/srv/model", SimulatedFolder.KEEP, null, "reload", 60, false);
     private static final Subscription ATTACHABLE =
             Subscription.of("anna/model", "/srv/model").asAttachable();
-    private static final Subscription WITH_CHECK = new Subscription(
-            "anna/model",
-            "/srv/model",
-            SimulatedFolder.KEEP,
-            null,
-            null,
-            60,
-            false,
-            false,
-            false,
-            new HealthCheck("ask", 8),
-            null);
+
     private static final int SLEEP_TICKS = 8;
 
     final String name;
@@ -59,8 +51,8 @@ final class SimulatedAgent {
     /** The steps and causes that this agent has been in. */
     final Set<Object> seen = new HashSet<>();
 
-    /** Null unless the subscription monitors a server. */
-    final SimulatedServer server;
+    /** Null without a server. */
+    final SimulatedHost host;
 
     Instant seenAt = Instant.EPOCH;
     boolean online = true;
@@ -74,6 +66,15 @@ final class SimulatedAgent {
 
     private final SimulatedTracker tracker;
     private final Subscription subscription;
+    private final WorkloadOptions options;
+
+    /** Null unless an attached consumer runs the server. */
+    private final SimulatedAttach attach;
+
+    /** Null unless the subscription runs the server. */
+    private SimulatedSupervisor supervisor;
+
+    private boolean isLinkStuck;
     private final Deque<Action> actions = new ArrayDeque<>();
     private final Set<Long> judged = new HashSet<>();
 
@@ -96,11 +97,12 @@ final class SimulatedAgent {
     private boolean hasFailedTwice;
 
     SimulatedAgent(String name, SimulatedTracker tracker, SimulatedFolder folder, boolean isAttachable) {
-        this(name, tracker, folder, isAttachable ? ATTACHABLE : WITH_HOOK, null);
+        this(name, tracker, folder, isAttachable ? ATTACHABLE : WITH_HOOK, null, null);
     }
 
-    SimulatedAgent(String name, SimulatedTracker tracker, SimulatedServer server) {
-        this(name, tracker, new SimulatedFolder(), WITH_CHECK, server);
+    SimulatedAgent(
+            String name, SimulatedTracker tracker, SimulatedHost host, WorkloadOptions options, boolean attaches) {
+        this(name, tracker, new SimulatedFolder(), attaches ? ATTACHABLE : running(options), host, options);
     }
 
     private SimulatedAgent(
@@ -108,9 +110,12 @@ final class SimulatedAgent {
             SimulatedTracker tracker,
             SimulatedFolder folder,
             Subscription subscription,
-            SimulatedServer server) {
+            SimulatedHost host,
+            WorkloadOptions options) {
         this.name = name;
-        this.server = server;
+        this.host = host;
+        this.options = options;
+        this.attach = host != null && subscription.attachable() ? new SimulatedAttach(options, host, seen) : null;
         this.tracker = tracker;
         this.folder = folder;
         this.subscription = subscription;
@@ -118,9 +123,27 @@ final class SimulatedAgent {
         restart();
     }
 
+    private static Subscription running(WorkloadOptions options) {
+        return new Subscription(
+                "anna/model",
+                "/srv/model",
+                SimulatedFolder.KEEP,
+                null,
+                options.onUpdate(),
+                options.timeoutSeconds(),
+                false,
+                false,
+                false,
+                options.check(),
+                options.server());
+    }
+
     /** A crash, after which only the folder is left. */
     void restart() {
-        if (server != null) server.kill();
+        if (attach != null) attach.restartAgent();
+        else if (host != null)
+            supervisor =
+                    new SimulatedSupervisor(options, host, health -> observe(new Event.HealthChanged(health)), seen);
         unlock();
         actions.clear();
         ticksOfAction = 0;
@@ -128,7 +151,19 @@ final class SimulatedAgent {
         reported = null;
         state = SubscriberState.initial(new Setup(subscription, MODEL, name + "/" + homes), false);
         setConsumer(hasConsumer);
+        noteConsumers();
         advance(new Event.Cancelled());
+    }
+
+    void restartSupervisor() {
+        if (attach == null) restart();
+        else attach.restartConsumer();
+    }
+
+    /** Makes the next move of the server's link fail. A subscribed folder is read-only from then on. */
+    void blockLink() {
+        if (attach == null) isLinkStuck = true;
+        else attach.isLinkStuck = true;
     }
 
     /** A new pod, with a new home and server, takes over the folder. */
@@ -147,7 +182,15 @@ final class SimulatedAgent {
         observe(new Event.ConsumersChanged(new ConsumerView(
                 hasConsumer ? List.of(new Attachment("server", folder.record.live(), true, false)) : List.of(),
                 null,
+                null,
                 null)));
+    }
+
+    void contact() {
+        online = true;
+        seenAt = tracker.now;
+        hear();
+        report();
     }
 
     void hear() {
@@ -155,7 +198,11 @@ final class SimulatedAgent {
         boolean lacksVersion = folder.linked == null
                 || state.settledVersion(() -> Optional.of(folder.record), isInherited)
                         .isEmpty();
-        observe(new Event.Assigned(tracker.goalOf(name, lacksVersion)));
+        Goal goal = tracker.goalOf(name, lacksVersion);
+        if (supervisor != null && goal.retries(state.goal())) supervisor.retry();
+        if (attach != null && goal.retries(state.goal())) attach.roster().restartUnhealthy();
+        noteConsumers();
+        observe(new Event.Assigned(goal));
     }
 
     void report() {
@@ -191,22 +238,33 @@ final class SimulatedAgent {
 
     /** Spends one tick on the next action. If {@code fails} is set, a download or a hook that ends in this tick fails. */
     void work(boolean fails) {
+        if (supervisor != null) supervisor.work();
+        if (attach != null) attach.work();
         Event.Result result = perform(actions.getFirst(), fails);
-        noteHealth();
+        noteConsumers();
         ticksOfAction++;
         if (result != null) {
             ticksOfAction = 0;
             actions.removeFirst();
+            if (result instanceof Event.Failed) actions.clear();
             if (actions.isEmpty()) advance(result);
         }
         if (isLive() && !isAttachable())
             require(runs(state.goal().version().number()), "live means that the subscriber's own hook has succeeded");
+        if (isLive()
+                && host != null
+                && (state.health() == null || state.health().is(Health.Status.HEALTHY)))
+            require(
+                    host.hasAnsweredWithin(
+                            SimulatedSupervisor.DETECTION_SECONDS,
+                            state.goal().version().number()),
+                    "live means that the server answers from the version");
         seen.add(state.status().cause());
     }
 
-    void noteHealth() {
-        if (server != null && !Objects.equals(server.health(), state.health()))
-            observe(new Event.HealthChanged(server.health()));
+    private void noteConsumers() {
+        ConsumerView view = attach == null ? state.consumers() : attach.view();
+        if (!view.equals(state.consumers())) observe(new Event.ConsumersChanged(view));
     }
 
     /** Returns null while the action goes on. */
@@ -218,16 +276,22 @@ final class SimulatedAgent {
             case Action.Sleep _ -> isObsolete || ticksOfAction >= SLEEP_TICKS ? new Event.Done() : null;
             case Action.Stage stage -> stage(stage.target(), isObsolete, fails);
             case Action.Prepare prepare
-            when !prepare.awaitsReport() || state.isReportedBy(reported) -> new Event.Done();
+            when (attach == null || attach.roster().isComplete())
+                    && (!prepare.awaitsReport() || state.isReportedBy(reported)) -> new Event.Done();
             case Action.Prepare _ -> isObsolete ? new Event.Cancelled() : null;
             case Action.ReadHistory _ -> new Event.HistoryRead(tracker.history());
             case Action.Save save -> done(() -> folder.record = save.record());
-            case Action.Link link -> done(() -> link(link.version()));
+            case Action.Link link -> link(link.version());
             case Action.RunHooks hooks -> runHooks(hooks.change(), fails || isServerDead || isObsolete);
             case Action.Settle _ -> done(this::settle);
-            case Action.Serve serve -> done(() -> server.serve(serve.version()));
+            case Action.Serve serve -> done(() -> supervisor.serve(serve.version()));
             case Action.Check _ -> new Event.Examined(null);
             case Action.Prune prune -> done(() -> folder.prune(prune.wanted()));
+            case Action.MoveConsumers move
+            when attach != null ->
+                attach.runHooks(move.change(), ticksOfAction == 0, /* isUndone= */ false) == null
+                        ? null
+                        : new Event.Done();
             case Action.MoveConsumers _, Action.TendCurrent _, Action.Notify _ -> new Event.Done();
         };
     }
@@ -235,7 +299,9 @@ final class SimulatedAgent {
     private Event.Result open() {
         if (!folder.isMounted) return new Event.Failed(Status.of(Cause.NO_DISK));
         if (folder.lockedBy != null) return new Event.Failed(Status.of(Cause.OTHER_AGENT));
+        if (!folder.isWritable) return new Event.Failed(Status.of(Cause.IO_ERROR));
         folder.lockedBy = name;
+        if (attach != null) attach.open(folder.record, state.goal());
         if (folder.record.pending() == null) isSwitching = false;
         return new Event.Opened(isInherited, false);
     }
@@ -255,10 +321,13 @@ final class SimulatedAgent {
         return new Event.Examined(null);
     }
 
-    private void link(Long version) {
+    private Event.Result link(Long version) {
         require(version == null || folder.has(version), "current points to a whole version");
-        if (server != null) server.beforeSwitch(version);
-        folder.linked = version;
+        if (supervisor != null && !supervisor.beforeSwitch(version)) return null;
+        if (!isLinkStuck) return done(() -> folder.linked = version);
+        isLinkStuck = false;
+        folder.isWritable = false;
+        return new Event.Failed(Status.of(Cause.IO_ERROR, "the link cannot be moved"));
     }
 
     private Event.Result runHooks(FolderRecord.Switch change, boolean fails) {
@@ -270,17 +339,35 @@ final class SimulatedAgent {
             loaded = null;
             return null;
         }
-        boolean hasHook = hasConsumer || !isAttachable();
-        if (server == null ? hasHook && fails : !server.afterSwitch(change, fails)) {
+        Event.HooksEnded ended = outcomeOf(change, fails);
+        if (ended == null) return null;
+        if (ended.problem() != null) {
             hasFailedTwice = change.isRevert();
-            return new Event.HooksEnded("the hook has failed", false);
+            return ended;
         }
         loaded = change.to();
-        if (hasHook) judged.add(loaded);
-        return new Event.HooksEnded(null, hasHook);
+        if (ended.isJudged()) judged.add(loaded);
+        return ended;
+    }
+
+    /** Returns null while the switch waits for a server. */
+    private Event.HooksEnded outcomeOf(FolderRecord.Switch change, boolean fails) {
+        if (attach != null) return attach.runHooks(change, ticksOfAction == 1, /* isUndone= */ fails);
+        if (supervisor != null) {
+            Verdict verdict = supervisor.afterSwitch(
+                    change.version(), Wait.of(change.leavesVersion(), change.goesBack()), /* isUndone= */ fails);
+            return verdict == null
+                    ? null
+                    : new Event.HooksEnded(verdict.problem().orElse(null), verdict.isAccepted());
+        }
+        boolean hasHook = hasConsumer || !isAttachable();
+        return hasHook && fails
+                ? new Event.HooksEnded("the hook has failed", false)
+                : new Event.HooksEnded(null, hasHook);
     }
 
     private void settle() {
+        if (attach != null) attach.settle(folder.record.live());
         isInherited = false;
         isSwitching = false;
         Goal goal = state.goal();
@@ -298,7 +385,7 @@ final class SimulatedAgent {
                 SubscriberMachine.advance(state, name.equals(folder.lockedBy) ? folder.view() : state.folder(), result);
         boolean wasSettled = folder.record.pending() == null && folder.record.failure() == null;
         state = transition.state();
-        if (server != null && wasSettled && state.step() instanceof Step.Reverting) checkRetreat(state.goal());
+        if (host != null && wasSettled && state.step() instanceof Step.Reverting) checkRetreat(state.goal());
         actions.addAll(transition.actions());
         seen.add(state.step().getClass());
         if (state.step() instanceof Step.Switching(FolderRecord.Switch change) && change.wasResumed() == null)
@@ -348,6 +435,10 @@ final class SimulatedAgent {
         return state.status().cause() == Cause.LIVE;
     }
 
+    boolean isHealthyOn(long version) {
+        return Health.healthy(version).equals(state.health());
+    }
+
     boolean runs(long version) {
         return Objects.equals(loaded, version);
     }
@@ -366,7 +457,7 @@ final class SimulatedAgent {
 
     @Override
     public String toString() {
-        return "%n%s: %s, %s at move %s, current v%s, loaded v%s, %s"
+        return "%n%s: %s, %s at move %s, current v%s, loaded v%s, %s, %s, %s"
                 .formatted(
                         name,
                         state.step().getClass().getSimpleName(),
@@ -374,6 +465,8 @@ final class SimulatedAgent {
                         state.goal() == null ? null : state.goal().counter(),
                         folder.linked,
                         loaded,
-                        state.health());
+                        state.health(),
+                        state.status().reason().text(),
+                        attach == null ? supervisor : attach);
     }
 }

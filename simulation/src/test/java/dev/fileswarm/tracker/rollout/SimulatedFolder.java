@@ -14,6 +14,7 @@ final class SimulatedFolder {
     FolderRecord record = FolderRecord.empty("anna/model");
     Long linked;
     boolean isMounted = true;
+    boolean isWritable = true;
 
     /** The name of the agent that has the lock; null for none. */
     String lockedBy;
