@@ -143,7 +143,7 @@ machine_options() {
 agent_role() {
     role=client previous=
     for argument; do
-        case $previous in --check | --on-update) previous= && continue ;; esac
+        case $previous in --check | --startup-check | --on-update) previous= && continue ;; esac
         previous=$argument
         case $argument in
             peer | seed | gateway | --foreground | --run | --run=*) role=daemon && break ;;

@@ -89,7 +89,7 @@ class InstalledLauncherTest {
         "transfer, subscribe|a/b|--run|./serve",
         "transfer, subscribe|a/b|--run=./serve --port 1",
         "transfer, join|LINK|subscribe|a/b|--run|attach",
-        "client, subscribe|a/b|--check|verify|--on-update|seed",
+        "client, subscribe|a/b|--check|verify|--startup-check|peer|--on-update|seed",
         "client, subscribe|a/b|--on-update=./reload --run --foreground",
         "client, --as|attach|list",
         "attach, attach|models|--run|gateway",

@@ -29,10 +29,9 @@ public record HealthCheck(
     private static final Pattern MEANT_AS_URL = Pattern.compile("(?i)https?(:|//)|[a-z]+:/|[\\w.-]*:\\d");
 
     public HealthCheck {
-        target = target.strip();
-        if (target.isEmpty()) throw new IllegalArgumentException("the check is empty");
+        target = validated("the check", target);
+        if (startup != null) startup = validated("the startup check", startup);
         if (timeoutSeconds < 1) throw new IllegalArgumentException("the check's timeout must be at least 1 second");
-        if (MEANT_AS_URL.matcher(target).lookingAt()) requireValidUrl(target);
     }
 
     public HealthCheck(String target, long timeoutSeconds) {
@@ -44,20 +43,27 @@ public record HealthCheck(
         return Optional.ofNullable(startup).map(text -> new HealthCheck(text, timeoutSeconds));
     }
 
-    private static void requireValidUrl(String text) {
+    private static String validated(String subject, String text) {
+        String stripped = text.strip();
+        if (stripped.isEmpty()) throw new IllegalArgumentException(subject + " is empty");
+        if (MEANT_AS_URL.matcher(stripped).lookingAt()) requireValidUrl(subject, stripped);
+        return stripped;
+    }
+
+    private static void requireValidUrl(String subject, String text) {
         try {
             URI url = new URI(text);
-            if (!text.matches("(?i)https?://.*")) throw invalidUrl("it must begin with http:// or https://");
+            if (!text.matches("(?i)https?://.*")) throw invalidUrl(subject, "it must begin with http:// or https://");
             if (url.getHost() == null || url.getPort() == 0 || url.getPort() > 65_535)
-                throw invalidUrl("its host or port is not valid");
-            if (url.getUserInfo() != null) throw invalidUrl("a password needs a command, such as curl -fsS");
+                throw invalidUrl(subject, "its host or port is not valid");
+            if (url.getUserInfo() != null) throw invalidUrl(subject, "a password needs a command, such as curl -fsS");
         } catch (URISyntaxException e) {
-            throw invalidUrl(e.getReason().toLowerCase(Locale.ROOT));
+            throw invalidUrl(subject, e.getReason().toLowerCase(Locale.ROOT));
         }
     }
 
-    private static IllegalArgumentException invalidUrl(String why) {
-        return new IllegalArgumentException("the check's URL is invalid: " + why);
+    private static IllegalArgumentException invalidUrl(String subject, String why) {
+        return new IllegalArgumentException(subject + "'s URL is invalid: " + why);
     }
 
     /** Empty for a command. */

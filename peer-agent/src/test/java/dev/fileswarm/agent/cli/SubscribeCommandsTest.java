@@ -245,6 +245,7 @@ class SubscribeCommandsTest {
             --check=http://localhost:80800 | host or port is not valid
             --check=http://localhost/a b   | illegal character
             --check-timeout=5s             | --check-timeout needs --check
+            --startup-check=true           | --startup-check needs --check
             --drain=5s                     | --drain needs --run
             """)
     void a_mistyped_server_or_check_is_refused_at_once(String option, String message) {
@@ -268,6 +269,33 @@ class SubscribeCommandsTest {
         assertThat(carla.run("subscriptions", "--json").out()).contains("\"check\":\"./ask\"");
         configure(carla, "check-timeout = '0s'\n");
         assertThat(carla.run("subscriptions").err()).contains("at least 1 second");
+    }
+
+    @Test
+    void a_mistyped_startup_check_is_refused_by_its_name() {
+        for (String value : List.of(" ", "localhost:8080/health", "crul -f x", "echo 'open")) {
+            for (var ran : List.of(
+                    anna.run("subscribe", "anna/app", "--into=srv", "--check=true", "--startup-check", value),
+                    anna.run("attach", "models", "--link=pod/current", "--check=true", "--startup-check", value))) {
+                assertThat(ran.status()).isEqualTo(2);
+                assertThat(ran.err()).contains("--startup-check");
+            }
+        }
+    }
+
+    @Test
+    void a_startup_check_is_stored_where_earlier_releases_cannot_drop_it_and_may_be_a_setting() throws IOException {
+        AgentHomes.succeed(anna, "subscribe", "anna/app", "--into=srv", "--check=true", "--startup-check=ls current");
+        assertThat(anna.run("subscriptions", "--json").out()).contains("\"startupCheck\":\"ls current\"");
+        assertThat(anna.home().resolve("subscriptions.json")).content().contains("\"format\" : 4");
+
+        CommandLineRunner ben = homes.registered("ben");
+        Files.copy(anna.home().resolve("subscriptions.json"), ben.home().resolve("subscriptions.json"));
+        configure(ben, "[[subscription]]\nartifact = 'anna/b'\ninto = '~/srv'\nstartup-check = './loaded'\n");
+        assertThat(ben.run("subscriptions").err()).contains("\"startup-check\" needs \"check\"");
+        configure(ben, "check = './ask'\n");
+        assertThat(ben.run("subscriptions", "--json").out())
+                .contains("\"startupCheck\":\"./loaded\"", "\"startupCheck\":\"ls current\"");
     }
 
     @Test

@@ -22,7 +22,7 @@ import tools.jackson.core.JacksonException;
  */
 public record LocalApiAddress(int port, String token, long pid, int revision) {
     /** Raise it in a release that changes what a call takes, returns or guarantees. */
-    public static final int REVISION = 4;
+    public static final int REVISION = 5;
 
     /** The file's name within a home. */
     public static final String FILE_NAME = "agent.json";

@@ -29,6 +29,7 @@ public final class ConfiguredSubscriptions {
             "on-update",
             "hook-timeout",
             "check",
+            "startup-check",
             "check-timeout",
             "outside-links",
             "no-hard-links",
@@ -92,9 +93,12 @@ public final class ConfiguredSubscriptions {
 
     private @Nullable HealthCheck check() {
         Optional<Duration> timeout = text("check-timeout").map(time -> Times.parse("check-timeout", time));
+        String startup = text("startup-check").orElse(null);
+        if (startup != null && text("check").isEmpty())
+            throw new IllegalArgumentException("\"startup-check\" needs \"check\"");
         if (text("check").isEmpty() && timeout.isEmpty()) return null;
         return new HealthCheck(
-                required("check"), timeout.orElse(HealthCheck.DEFAULT_TIMEOUT).toSeconds());
+                required("check"), timeout.orElse(HealthCheck.DEFAULT_TIMEOUT).toSeconds(), startup);
     }
 
     private static void requireKnown(String key) {

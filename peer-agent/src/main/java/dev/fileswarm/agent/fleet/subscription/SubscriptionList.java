@@ -45,6 +45,9 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     /** Releases before 0.5.0 refuse this format, and so drop no check. Pins have a list of their own, or those would call the file damaged. */
     private static final int FORMAT_WITH_PINS_OR_CHECKS = 3;
 
+    /** Releases before 0.6.0 refuse this format, and so drop no startup check. */
+    private static final int FORMAT_WITH_STARTUP_CHECKS = 4;
+
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
@@ -71,6 +74,8 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         }
 
         private static int formatOf(List<Subscription> all) {
+            if (all.stream().anyMatch(one -> one.check() != null && one.check().startup() != null))
+                return FORMAT_WITH_STARTUP_CHECKS;
             if (all.stream().anyMatch(one -> one.pinsVersion() || one.check() != null))
                 return FORMAT_WITH_PINS_OR_CHECKS;
             return all.stream().anyMatch(Subscription::attachable) ? FORMAT_WITH_ATTACHABLE : FORMAT;
@@ -84,7 +89,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         String problem;
         try {
             Contents contents = JSON.readValue(Files.readAllBytes(file), Contents.class);
-            if (contents != null && contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_PINS_OR_CHECKS)
+            if (contents != null && contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_STARTUP_CHECKS)
                 return new SubscriptionList(
                         configured,
                         Stream.of(contents.subscriptions(), contents.archives(), contents.pins())

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.FetchRequest;
 import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.RolloutRequest;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.TreeRequest;
@@ -174,6 +175,17 @@ class OtherVersionTest {
         assertThatThrownBy(() -> earlier.resolveReleased("model")).satisfies(OtherVersionTest::tellsOfAnotherVersion);
         assertThatThrownBy(() -> earlier.checkRollout(soak)).satisfies(OtherVersionTest::tellsOfAnotherVersion);
         assertThatThrownBy(() -> earlier.startRollout(soak, false)).satisfies(OtherVersionTest::tellsOfAnotherVersion);
+    }
+
+    @Test
+    void an_agent_of_0_5_0_gets_no_startup_check() {
+        answer = LocalCalls.answer(_ -> List.of());
+        var check = new HealthCheck("./ask", 8, "./loaded");
+        var checked = new Subscription("anna/model", "/srv", 2, null, null, 1, false, false, false, check, null);
+
+        assertThatThrownBy(() -> clientOf(4).subscriptions().subscribe(checked))
+                .satisfies(OtherVersionTest::tellsOfAnotherVersion)
+                .hasMessageContaining("an earlier release");
     }
 
     private static void tellsOfAnotherVersion(Throwable failure) {

@@ -44,7 +44,9 @@ import picocli.CommandLine.Parameters;
             "  fileswarm attach /srv/model --link /run/model/current --ready-port 8081",
             "  fileswarm attach /srv/model --link model --on-update ./reload.sh"
         })
-@OptionGroup(title = "Run, reload and check a server", options = "--run --check --on-update --ready-port")
+@OptionGroup(
+        title = "Run, reload and check a server",
+        options = "--run --check --startup-check --on-update --ready-port")
 @OptionGroup(title = "Time limits of the server", options = "--hook-timeout --check-timeout --drain --stop-timeout")
 public final class AttachCommand extends Command {
     private static final Path KERNEL_HOST_NAME = Path.of("/proc/sys/kernel/hostname");

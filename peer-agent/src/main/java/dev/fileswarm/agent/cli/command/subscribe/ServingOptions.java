@@ -34,7 +34,15 @@ final class ServingOptions {
     @Nullable
     String check;
 
-    @Option(names = "--check-timeout", paramLabel = "D", description = "Limit one try of the check (default: 8s).")
+    @Option(
+            names = "--startup-check",
+            paramLabel = "CHECK",
+            description =
+                    "A URL or command that passes once the server has loaded. Three failures of --check then reject the version.")
+    @Nullable
+    String startupCheck;
+
+    @Option(names = "--check-timeout", paramLabel = "D", description = "Limit one try of a check (default: 8s).")
     @Nullable
     String checkTimeout;
 
@@ -56,11 +64,20 @@ final class ServingOptions {
     HealthCheck check() {
         Duration timeout =
                 duration("--check-timeout", checkTimeout, "--check", check).orElse(HealthCheck.DEFAULT_TIMEOUT);
+        if (check == null) {
+            if (startupCheck == null) return null;
+            throw CommandFailure.usage("--startup-check needs --check", "add that, or use --check instead");
+        }
+        HealthCheck plain = parse("--check", check, timeout, null);
+        return startupCheck == null ? plain : parse("--startup-check", check, timeout, startupCheck);
+    }
+
+    private static HealthCheck parse(String option, String target, Duration timeout, @Nullable String startup) {
         try {
-            return check == null ? null : new HealthCheck(check, timeout.toSeconds());
+            return new HealthCheck(target, timeout.toSeconds(), startup);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
-                    String.valueOf(e.getMessage()), "for example: --check http://localhost:8080/health");
+                    String.valueOf(e.getMessage()), "for example: " + option + " http://localhost:8080/health");
         }
     }
 
@@ -91,5 +108,8 @@ final class ServingOptions {
         if (run != null) new CommandCheck("--run", run).requireRunnable(link, surroundings);
         if (parsed != null && parsed.url().isEmpty())
             new CommandCheck("--check", parsed.target()).requireRunnable(link, surroundings);
+        HealthCheck startup = parsed == null ? null : parsed.startupCheck().orElse(null);
+        if (startup != null && startup.url().isEmpty())
+            new CommandCheck("--startup-check", startup.target()).requireRunnable(link, surroundings);
     }
 }

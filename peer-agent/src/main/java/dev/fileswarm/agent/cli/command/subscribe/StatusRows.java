@@ -44,6 +44,8 @@ final class StatusRows {
         progress.activity().ifPresent(activity -> fields.put("activity", RecordFields.of(activity)));
         if (subscription.check() != null)
             fields.put("check", subscription.check().target());
+        if (subscription.check() != null && subscription.check().startup() != null)
+            fields.put("startupCheck", subscription.check().startup());
         if (subscription.server() != null)
             fields.put("run", subscription.server().command());
         status.health().ifPresent(health -> fields.put("health", RecordFields.of(health)));

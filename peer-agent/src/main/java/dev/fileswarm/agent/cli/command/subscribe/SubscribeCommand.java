@@ -61,7 +61,9 @@ import picocli.CommandLine.Spec;
             "  fileswarm subscribe 'anna/*' --archive --into /srv/archive --keep 20",
             "  fileswarm subscribe 'anna/*' --archive --into s3://models/fileswarm"
         })
-@OptionGroup(title = "Run, reload and check a server", options = "--run --check --on-update --ready-port")
+@OptionGroup(
+        title = "Run, reload and check a server",
+        options = "--run --check --startup-check --on-update --ready-port")
 @OptionGroup(title = "Time limits of the server", options = "--hook-timeout --check-timeout --drain --stop-timeout")
 @OptionGroup(title = "Use the folder in other ways", options = "--attachable --archive")
 @OptionGroup(title = "Limit what is stored", options = "--max-size --outside-links --no-hard-links")
