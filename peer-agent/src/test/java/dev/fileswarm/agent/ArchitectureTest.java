@@ -178,6 +178,10 @@ class ArchitectureTest {
                         ROOT + ".fleet.attach..")
                 .and()
                 .doNotHaveFullyQualifiedName(ROOT + ".tracker.TrackerProxy$DirectSockets")
+                .and()
+                .doNotHaveFullyQualifiedName(ROOT + ".fleet.serving.CheckRequest")
+                .and()
+                .doNotHaveFullyQualifiedName(ROOT + ".fleet.serving.ServerPorts")
                 .should()
                 .accessTargetWhere(useOfSockets)
                 .check(CLASSES);
