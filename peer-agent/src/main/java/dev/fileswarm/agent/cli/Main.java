@@ -20,6 +20,7 @@ import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.Arguments;
+import dev.fileswarm.agent.fleet.serving.OrphanReaper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,8 @@ public final class Main extends GlobalOptions implements Runnable {
 
     /** False where commands run inside another program, such as a test. */
     private static volatile boolean ownsProcess;
+
+    private static boolean isLongLived;
 
     @Option(
             names = {"-V", "--version"},
@@ -139,12 +142,24 @@ public final class Main extends GlobalOptions implements Runnable {
         Optional<Integer> onVolume =
                 explained.isEmpty() ? VolumeHome.execute(parsed, options, surroundings) : Optional.empty();
         if (onVolume.isPresent()) return onVolume.get();
+        if (ownsProcess && explained.isEmpty()) prepareIfLongLived(parsed, options, surroundings);
         int joined = explained.isEmpty() ? AutoJoin.before(parsed, options, surroundings) : ExitStatus.OK.code();
         if (joined != ExitStatus.OK.code()) return joined;
         if (ownsProcess && AutoJoin.runsAgent(parsed)) exitOnFatalErrors(options.json);
         if (!options.json || explained.isEmpty()) return new CommandLine.RunLast().execute(parsed);
         HelpJson.print(explained.get(), surroundings.out());
         return ExitStatus.OK.code();
+    }
+
+    /** Acts once in a process. A shell keeps its streams, because the answers of its commands must not be dropped. */
+    private static synchronized void prepareIfLongLived(
+            CommandLine.ParseResult parsed, GlobalOptions options, Surroundings surroundings) {
+        if (isLongLived || !parsed.hasSubcommand()) return;
+        String command = parsed.subcommand().commandSpec().name();
+        boolean isService = command.equals("attach") || AutoJoin.runsAgent(parsed);
+        isLongLived = isService || command.equals("shell");
+        if (isLongLived) OrphanReaper.startIfFirstProcess();
+        if (isService) ServiceOutput.install(surroundings, options);
     }
 
     private static void exitOnFatalErrors(boolean asJson) {

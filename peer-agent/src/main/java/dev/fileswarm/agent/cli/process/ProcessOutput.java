@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.process;
 
 import dev.fileswarm.agent.base.text.Advice;
+import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,6 +31,12 @@ public final class ProcessOutput extends PrintStream {
         super(noting, true, StandardCharsets.UTF_8);
         this.noting = noting;
         this.file = file;
+    }
+
+    /** Writes to another stream from now on. */
+    public synchronized void redirect(OutputStream target) {
+        flush();
+        noting.redirect(new BufferedOutputStream(target));
     }
 
     /**
@@ -67,6 +74,10 @@ public final class ProcessOutput extends PrintStream {
 
         Noting(OutputStream out) {
             super(out);
+        }
+
+        void redirect(OutputStream target) {
+            out = target;
         }
 
         @Override

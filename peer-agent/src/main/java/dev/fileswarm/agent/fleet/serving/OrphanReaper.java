@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Does the duty of a container's first process, which inherits all orphans and must collect them when they exit. */
-final class OrphanReaper {
+public final class OrphanReaper {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final int WNOHANG = 1;
 
@@ -19,7 +19,7 @@ final class OrphanReaper {
 
     private OrphanReaper() {}
 
-    static void startIfFirstProcess() {
+    public static void startIfFirstProcess() {
         if (ProcessHandle.current().pid() == 1) Supervisor.start("reap orphans", new OrphanReaper()::run);
     }
 
