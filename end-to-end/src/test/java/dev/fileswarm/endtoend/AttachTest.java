@@ -134,6 +134,48 @@ class AttachTest {
     }
 
     @Test
+    void a_stalled_reader_of_the_output_holds_up_neither_a_switch_nor_sigterm() throws Exception {
+        push("one").expect(0);
+        String[] unread = {"sh", "-c", "mkfifo \"$0\" && exec \"$@\" 1<>\"$0\" 2>&1", pod + "/output"};
+        String server = "seq 300000; touch $FILESWARM_VERSION; exec sleep 600";
+        Running sidecar = attach(unread, models, "--run", server, "--check", "test -e $FILESWARM_VERSION");
+        await().atMost(Fileswarm.TIMEOUT).until(() -> Files.exists(pod.resolve("v1")));
+        awaitHook();
+
+        push("two").expect(0);
+
+        assertThat(pod.resolve("v2")).exists();
+        assertThat(sidecar.stop()).isEqualTo(143);
+    }
+
+    @Test
+    void a_first_process_reaps_the_orphans_of_its_hook_and_keeps_its_secrets() throws Exception {
+        assumeTrue(succeeds("unshare -pf --mount-proc true"), "skipped: needs process namespaces");
+        push("one").expect(0);
+        String[] container = {"env", "FILESWARM_MONGODB_URI=secret", "unshare", "--pid", "--kill-child", "--mount-proc"
+        };
+        String hook = """
+                env >variables
+                orphan=$(sleep 600 >/dev/null & echo $!)
+                kill -KILL $orphan
+                while [ -e /proc/$orphan ]; do sleep 0.1; done""";
+        Running sidecar = attach(container, models, "--on-update", hook);
+        try {
+            sidecar.await("is attached");
+            awaitHook();
+
+            push("two").expect(0);
+
+            assertThat(pod.resolve("variables"))
+                    .content()
+                    .contains("API_TOKEN=", "FILESWARM_VERSION=v2")
+                    .doesNotContain("FILESWARM_MONGODB_URI");
+        } finally {
+            sidecar.kill(); // unshare ignores SIGTERM
+        }
+    }
+
+    @Test
     void a_frozen_consumer_fails_the_switch_and_recovers() throws Exception {
         push("one").expect(0);
         Running sidecar = attachWithHook("--on-update", "true", "--hook-timeout", "5s");

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -65,13 +64,8 @@ public final class Hook {
         }
     }
 
-    /** A hook's output goes to the tracker, where other members read it. */
     private ProcessBuilder shell(Run run, HookLog log) {
-        Set<String> secrets = Set.of("FILESWARM_JOIN_LINK", "FILESWARM_OPERATOR_TOKEN");
-        return run.version()
-                .shell(command, builder -> builder.environment().keySet().removeAll(secrets))
-                .redirectErrorStream(true)
-                .redirectOutput(log.redirect());
+        return run.version().shell(command).redirectErrorStream(true).redirectOutput(log.redirect());
     }
 
     private Optional<String> await(Process process, ProcessTree tree, BooleanSupplier isUndone, HookLog log)

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.fleet.hook;
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +19,12 @@ public record LinkedVersion(
         long number,
         @Nullable Long former) {
 
-    /** Prepares a shell command without input. */
-    public ProcessBuilder shell(String command, Consumer<ProcessBuilder> cleanEnvironment) {
+    /** Prepares a shell command without input, in the {@link UserEnvironment}. */
+    public ProcessBuilder shell(String command) {
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command)
                 .directory(link.toFile().getParentFile())
                 .redirectInput(Path.of("/dev/null").toFile());
-        cleanEnvironment.accept(builder);
+        UserEnvironment.restore(builder);
         Map<String, String> environment = builder.environment();
         environment.put("FILESWARM_ARTIFACT", tag.owner() + "/" + tag.name());
         environment.put("FILESWARM_TAG", tag.selector().toString());

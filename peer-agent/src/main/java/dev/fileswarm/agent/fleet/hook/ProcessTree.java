@@ -33,6 +33,7 @@ public final class ProcessTree {
 
     private final String id;
     private final Set<ProcessHandle> members = new HashSet<>();
+    private final Set<ProcessHandle> signalled = new HashSet<>();
     private @Nullable Long session;
 
     public ProcessTree() {
@@ -54,15 +55,45 @@ public final class ProcessTree {
         return shell;
     }
 
-    /** Sends SIGTERM to the processes of this run, and SIGKILL to those that outlast the grace period. */
+    /**
+     * Stops this run from the top, so that a server can drain its workers. SIGTERM goes to the shells and to the first program below
+     * each. Any other process gets it once its parent has ended, and a later stage of a pipeline once the earlier one has. No process
+     * gets it twice. All get SIGKILL after the grace period.
+     */
     public void terminate(Duration grace) throws InterruptedException {
-        findMembers().forEach(ProcessHandle::destroy);
         long deadlineNanos = System.nanoTime() + grace.toNanos();
-        while (survivor().isPresent() && System.nanoTime() - deadlineNanos < 0) Thread.sleep(POLL_INTERVAL);
+        signalTop();
+        while (!members.isEmpty() && System.nanoTime() - deadlineNanos < 0) {
+            Thread.sleep(POLL_INTERVAL);
+            if (!members.stream().allMatch(Processes::isRunning)) signalTop();
+        }
         for (int round = 0; round < MAX_KILL_ROUNDS && !findMembers().isEmpty(); round++) {
             members.forEach(ProcessHandle::destroyForcibly);
             Thread.sleep(POLL_INTERVAL);
         }
+    }
+
+    /** Chooses all before it signals any, so that a command which a shell's trap starts is left to finish. */
+    private void signalTop() {
+        List<ProcessHandle> chosen = findMembers().stream()
+                .filter(process -> process.parent().filter(members::contains).isEmpty())
+                .flatMap(this::downToFirstPrograms)
+                .toList();
+        for (ProcessHandle process : chosen) {
+            if (signalled.add(process)) process.destroy();
+        }
+    }
+
+    private Stream<ProcessHandle> downToFirstPrograms(ProcessHandle process) {
+        if (signalled.contains(process) || readsFromMember(process)) return Stream.empty();
+        if (!Processes.isShell(process)) return Stream.of(process);
+        return Stream.concat(Stream.of(process), process.children().flatMap(this::downToFirstPrograms));
+    }
+
+    /** Ending the {@code tee} of {@code server | tee log} would kill the server at its next line. A child waits for its parent instead. */
+    private boolean readsFromMember(ProcessHandle process) {
+        return Processes.writersTo(process, members)
+                .anyMatch(writer -> !writer.equals(process) && !writer.parent().equals(Optional.of(process)));
     }
 
     /** A process that {@link #terminate} has not ended, such as one that is still freeing its memory. */

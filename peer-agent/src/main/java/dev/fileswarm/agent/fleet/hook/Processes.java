@@ -7,10 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads what Linux's {@code /proc} shows this account about other processes. Elsewhere it finds nothing. */
 public final class Processes {
+    /** The programs that do not pass SIGTERM on to the commands that they run. */
+    public static final Set<String> SHELLS =
+            Set.of("sh", "ash", "bash", "busybox", "dash", "fish", "ksh", "ksh93", "mksh", "zsh");
+
     // Positions in /proc/PID/stat, after the command's name.
     private static final int STATE = 0;
     private static final int SESSION = 3;
@@ -30,6 +35,21 @@ public final class Processes {
 
     static boolean isInSession(ProcessHandle process, long session) {
         return statField(process, SESSION).equals(Long.toString(session));
+    }
+
+    /** Also true for a shell script, and for a shell whose file an upgrade has replaced. */
+    static boolean isShell(ProcessHandle process) {
+        String program = process.info().command().orElse("").replace(" (deleted)", "");
+        return SHELLS.contains(program.substring(program.lastIndexOf('/') + 1));
+    }
+
+    /** Those of the candidates whose stdout or stderr is piped into the reader's stdin. */
+    static Stream<ProcessHandle> writersTo(ProcessHandle reader, Set<ProcessHandle> candidates) {
+        Path input = targetOf(entry(reader, "fd/0"));
+        if (!input.toString().startsWith("pipe:")) return Stream.empty();
+        return candidates.stream()
+                .filter(writer ->
+                        input.equals(targetOf(entry(writer, "fd/1"))) || input.equals(targetOf(entry(writer, "fd/2"))));
     }
 
     /** Whether the process was started with this environment variable. */

@@ -25,15 +25,15 @@ final class CapturedOutput {
     @GuardedBy("this")
     private long totalBytes;
 
-    /** Copies until the input ends, and closes it. Reading a pipe would block the carrier of a virtual thread. */
+    /** Copies until the input ends, and closes both streams. Reading a pipe would block the carrier of a virtual thread. */
     void copy(InputStream from, OutputStream to) {
         copiers.add(Thread.ofPlatform().daemon().name("copy output").start(() -> {
-            try (from) {
+            try (from;
+                    to) {
                 byte[] buffer = new byte[READ_BYTES];
                 for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
                     remember(buffer, count);
                     to.write(buffer, 0, count);
-                    to.flush();
                 }
             } catch (IOException e) {
                 // the pipe has ended with its process

@@ -3,16 +3,13 @@ package dev.fileswarm.agent.fleet.serving;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.OutputTail;
 import dev.fileswarm.agent.fleet.hook.ProcessTree;
-import dev.fileswarm.agent.fleet.hook.UserEnvironment;
 import dev.fileswarm.agent.fleet.serving.state.Failure;
 import dev.fileswarm.agent.service.HealthCheck;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,8 +20,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Tries a check once. */
 record Probe(HealthCheck check) {
-    private static final int MAX_BODY_BYTES = 4 << 10;
-
     /** Empty if the check passes. */
     Optional<Failure> run(LinkedVersion version) throws InterruptedException {
         Optional<URI> url = check.url();
@@ -48,32 +43,18 @@ record Probe(HealthCheck check) {
         }
     }
 
-    /** The JDK's older client takes the least memory. A proxy or a redirect would answer for another server. */
-    private static Optional<Failure> get(URI url) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
-        try {
-            connection.setInstanceFollowRedirects(false);
-            connection.setRequestProperty("Connection", "close");
-            int status = connection.getResponseCode();
-            try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-                byte[] body = in == null ? new byte[0] : in.readNBytes(MAX_BODY_BYTES);
-                if (status / 100 == 2) return Optional.empty();
-                // A long body is a web page, and its cut end could be half of a secret.
-                return Optional.of(Failure.of(
-                        "got HTTP " + status,
-                        body.length < MAX_BODY_BYTES ? OutputTail.of(body, /* isCut= */ false) : ""));
-            }
-        } finally {
-            connection.disconnect();
-        }
+    private Optional<Failure> get(URI url) throws IOException {
+        CheckRequest.Response response = new CheckRequest(url).send(Duration.ofSeconds(check.timeoutSeconds()));
+        if (response.status() / 100 == 2) return Optional.empty();
+        byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
+        return Optional.of(Failure.of("got HTTP " + response.status(), OutputTail.of(body, /* isCut= */ false)));
     }
 
     private Optional<Failure> execute(LinkedVersion version) throws InterruptedException {
         ProcessTree tree = new ProcessTree();
         Process shell;
         try {
-            shell = tree.start(
-                    version.shell(check.target(), UserEnvironment::restore).redirectErrorStream(true));
+            shell = tree.start(version.shell(check.target()).redirectErrorStream(true));
         } catch (IOException e) {
             return Optional.of(Failure.of("could not be run", String.valueOf(e.getMessage())));
         }

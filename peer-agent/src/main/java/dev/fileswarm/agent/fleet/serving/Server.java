@@ -5,7 +5,6 @@ import dev.fileswarm.agent.base.libc.NativePipe;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.ProcessTree;
-import dev.fileswarm.agent.fleet.hook.UserEnvironment;
 import dev.fileswarm.agent.fleet.serving.state.Failure;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -25,25 +24,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts and stops the processes of a server, so that two runs never overlap. One thread at a time may change it.
  *
- * <p>A supervisor can be killed. A watchdog then ends its server, and the link {@code running} in the state folder tells the next
+ * <p>A supervisor can be killed. A {@link Watchdog} then ends its server, and the link {@code running} in the state folder tells the next
  * supervisor which processes to wait for. Writing a link needs no free block.
  */
 final class Server {
     private static final Pattern MARK = Pattern.compile("v([0-9]{1,15})-.+");
-
-    /** Its input ends when the supervisor does. It then ends the process group $1, or without one that process, within $2 seconds. */
-    private static final String WATCHDOG = """
-            trap '' HUP INT TERM
-            read -r _
-            target=-$1
-            kill -0 "$target" || target=$1
-            kill -TERM "$target"
-            left=$2
-            while kill -0 "$target"; do
-                [ "$left" -gt 0 ] || { kill -KILL "$target"; exit; }
-                left=$((left - 1))
-                sleep 1
-            done""";
 
     private static final Duration WATCHDOG_MARGIN = Duration.ofSeconds(3);
 
@@ -112,28 +97,15 @@ final class Server {
         output = new CapturedOutput();
         try (NativePipe out = new NativePipe();
                 NativePipe err = new NativePipe()) {
-            output.copy(out.openReadEnd(), command.mergesOutput() ? System.err : System.out);
-            output.copy(err.openReadEnd(), System.err);
-            Process started = tree.start(version.shell(command.command(), UserEnvironment::restore)
+            output.copy(out.openReadEnd(), command.mergesOutput() ? ServerOutput.toStderr() : ServerOutput.toStdout());
+            output.copy(err.openReadEnd(), ServerOutput.toStderr());
+            Process started = tree.start(version.shell(command.command())
                     .redirectOutput(out.writeEnd())
                     .redirectError(err.writeEnd()));
             shell = started;
             startNanos = System.nanoTime();
-            watchdog = treeOf("watchdog", run).start(watchdogOf(started));
+            watchdog = treeOf("watchdog", run).start(Watchdog.of(started, command.stopTimeout()));
         }
-    }
-
-    private ProcessBuilder watchdogOf(Process server) {
-        ProcessBuilder builder = new ProcessBuilder(
-                "/bin/sh",
-                "-c",
-                "eval \"$SCRIPT\"",
-                "server-watchdog",
-                Long.toString(server.pid()),
-                Long.toString(command.stopTimeout().toSeconds()));
-        UserEnvironment.restore(builder.environment());
-        builder.environment().put("SCRIPT", WATCHDOG); // keeps its line in a process list short
-        return builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
     }
 
     private void setMark(@Nullable String run) {
@@ -182,11 +154,13 @@ final class Server {
         shell = null;
         if (tree == null) return;
         notePorts();
-        tree.terminate(command.stopTimeout());
+        long deadlineNanos = System.nanoTime() + command.stopTimeout().toNanos();
+        // The watchdog ignores SIGTERM and finishes first, because many servers take a second SIGTERM as "exit now".
         // It also ends the workers that have overwritten their environment to change their names.
         if (abandonedWatchdog != null)
             abandonedWatchdog.terminate(command.stopTimeout().plus(WATCHDOG_MARGIN));
         abandonedWatchdog = null;
+        tree.terminate(Duration.ofNanos(deadlineNanos - System.nanoTime()));
         abandonedVersion = null;
         if (watchdog != null) watchdog.destroyForcibly();
         watchdog = null;

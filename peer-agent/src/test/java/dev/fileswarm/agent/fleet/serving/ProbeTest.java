@@ -1,17 +1,23 @@
 package dev.fileswarm.agent.fleet.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.Processes;
 import dev.fileswarm.agent.fleet.serving.state.Failure;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.protocol.name.Reference;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
+import okhttp3.tls.HandshakeCertificates;
+import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +47,57 @@ class ProbeTest {
             assertThat(run(url, 30)).isEqualTo("got HTTP 503: no access with ***");
         }
         assertThat(run(url, 30)).startsWith("got no answer from").doesNotContain("private");
+    }
+
+    @Test
+    void chunks_and_interim_responses_are_read_and_a_page_is_left_out() throws Exception {
+        try (MockWebServer server = new MockWebServer()) {
+            server.start();
+            String url = "http://localhost:" + server.getPort() + "?q=é";
+            server.enqueue(new MockResponse.Builder()
+                    .addInformationalResponse(
+                            new MockResponse.Builder().code(103).build())
+                    .code(503)
+                    .chunkedBody("loading the model", 11)
+                    .build());
+            server.enqueue(new MockResponse.Builder()
+                    .code(500)
+                    .chunkedBody("x".repeat(9000), 1000)
+                    .build());
+            server.enqueue(new MockResponse.Builder().status("RTSP/1.0 200 OK").build());
+
+            assertThat(run(url, 30)).isEqualTo("got HTTP 503: loading the model");
+            assertThat(server.takeRequest().getRequestLine()).isEqualTo("GET /?q=%C3%A9 HTTP/1.1");
+            assertThat(run(url, 30)).isEqualTo("got HTTP 500");
+            assertThat(run(url, 30)).endsWith("(the response is not HTTP)");
+        }
+    }
+
+    @Test
+    void https_needs_a_trusted_certificate_for_the_host() throws Exception {
+        HeldCertificate held = new HeldCertificate.Builder()
+                .addSubjectAlternativeName("localhost")
+                .build();
+        HandshakeCertificates tls = new HandshakeCertificates.Builder()
+                .heldCertificate(held)
+                .addTrustedCertificate(held.certificate())
+                .build();
+        try (MockWebServer server = new MockWebServer()) {
+            server.useHttps(tls.sslSocketFactory());
+            server.start();
+            server.enqueue(new MockResponse.Builder().build());
+
+            assertThat(run("https://localhost:" + server.getPort(), 30)).contains("certification path");
+            assertThatThrownBy(() -> statusOf("https://127.0.0.1:" + server.getPort(), tls))
+                    .isInstanceOf(SSLHandshakeException.class);
+            assertThat(statusOf("https://localhost:" + server.getPort(), tls)).isEqualTo(200);
+        }
+    }
+
+    private static int statusOf(String url, HandshakeCertificates trusted) throws Exception {
+        return new CheckRequest(URI.create(url), trusted::sslSocketFactory)
+                .send(Duration.ofSeconds(30))
+                .status();
     }
 
     @Test

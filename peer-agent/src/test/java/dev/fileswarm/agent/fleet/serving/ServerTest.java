@@ -3,6 +3,8 @@ package dev.fileswarm.agent.fleet.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
+import dev.fileswarm.agent.fleet.hook.ProcessTree;
+import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.protocol.name.Reference;
 import java.net.InetAddress;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @Timeout(60)
@@ -37,6 +40,21 @@ class ServerTest {
                     if client.recv(4096) == b"crash":
                         sys.exit(1)
                     client.sendall(b"HTTP/1.0 200 OK\\r\\n\\r\\n")
+            """;
+
+    /** After SIGTERM it works on for a moment, and notes whether it and its worker were left alone. It leaves the worker behind. */
+    private static final String DRAINER = """
+            import os, signal
+            signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+            if os.fork() == 0:
+                os.symlink("0", "ready")
+                signal.sigwait([signal.SIGTERM])
+                print("worker", file=open("events", "a"), flush=True)
+            else:
+                signal.sigwait([signal.SIGTERM])
+                again = signal.sigtimedwait([signal.SIGTERM], 0.3)
+                print(flush=True)
+                print("hurried" if again else "drained", file=open("events", "a"), flush=True)
             """;
 
     @TempDir
@@ -83,6 +101,71 @@ class ServerTest {
             assertThat(server.busyPort()).hasValue(port);
         }
         assertThat(server.busyPort()).isEmpty();
+    }
+
+    @Test
+    void a_check_finds_localhost_on_ipv6_and_does_not_keep_the_port_busy() throws Exception {
+        Probe probe = new Probe(new HealthCheck("http://localhost:" + listen("::1"), 30));
+
+        assertThat(probe.run(version())).isEmpty();
+        server.stop();
+
+        assertThat(server.busyPort()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "exec python3 drainer.py",
+                "cd . && python3 drainer.py; exit",
+                "./wrapper | cat | cat",
+                "flock lock ./wrapper"
+            })
+    void a_worker_gets_sigterm_only_after_its_parent_has_drained(String command) throws Exception {
+        writeDrainer();
+        open(command);
+        server.start(version());
+        awaitReady();
+
+        server.stop();
+
+        assertThat(folder.resolve("events")).hasContent("drained\nworker");
+    }
+
+    @Test
+    void the_watchdog_stops_a_server_in_the_same_order() throws Exception {
+        writeDrainer();
+
+        stopByWatchdog("./wrapper | cat", Duration.ofSeconds(30));
+
+        assertThat(folder.resolve("events")).hasContent("drained\nworker");
+    }
+
+    @Test
+    void the_watchdog_kills_what_ignores_sigterm() throws Exception {
+        stopByWatchdog("trap '' TERM; (sleep 600 &); ln -s 0 ready; sleep 600", Duration.ZERO);
+    }
+
+    private void stopByWatchdog(String command, Duration stopTimeout) throws Exception {
+        ProcessTree tree = new ProcessTree();
+        try {
+            Process shell = tree.start(version().shell(command).redirectOutput(ProcessBuilder.Redirect.DISCARD));
+            awaitReady();
+            Process watchdog = Watchdog.of(shell, stopTimeout).start();
+            watchdog.getOutputStream().close();
+            watchdog.waitFor();
+            while (!tree.findMembers().isEmpty()) Thread.sleep(10);
+        } finally {
+            tree.terminate(Duration.ZERO);
+        }
+    }
+
+    /** The wrapper outlives SIGTERM, and does not pass it on. */
+    private void writeDrainer() throws Exception {
+        Files.writeString(folder.resolve("drainer.py"), DRAINER);
+        Path wrapper =
+                Files.writeString(folder.resolve("wrapper"), "#!/bin/bash\ntrap : TERM\npython3 drainer.py\nexit\n");
+        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
     }
 
     private int listen(String arguments) throws Exception {
