@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.SubscriberProgress;
@@ -34,7 +35,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Shows three rollouts on this machine: a folder, a small change, and a bad version that is rolled back. */
+/** Shares a file on this machine, and then shows three rollouts: a folder, a small change, and a bad version that is rolled back. */
 @NullMarked
 public final class Demo implements AutoCloseable {
     private static final String PUBLISHER = "anna";
@@ -66,25 +67,30 @@ public final class Demo implements AutoCloseable {
         this.folder = Files.createTempDirectory("fileswarm-demo-");
     }
 
-    /** Runs the demo, and returns whether every subscriber's copy was identical to the source after each rollout. */
+    /** Runs the demo, and returns whether every copy was identical to its source after each step. */
     public boolean run() throws IOException, InterruptedException, AgentException, DemoFailure {
-        say("", "Anna pushes a folder to three machines, then a small change, and then a bad version.");
+        say("", "Anna offers a file. Three machines download it, from her and from each other.");
         DemoProcess trackerProcess = start("tracker", "tracker", "--port", "0", "--management-port", "0");
         DemoModel model = DemoModel.create(folder.resolve(ARTIFACT));
         String tracker = trackerProcess.await(TRACKER_READY).group(1);
         say("tracker", tracker);
         startPeers(tracker);
 
+        boolean isIdentical = shareFile();
+
+        say("", "Anna pushes a folder to three machines, then a small change, and then a bad version.");
         for (String name : SUBSCRIBERS) subscribe(name);
         say("", "each adds a hook: --on-update '" + DemoModel.HOOK + "'");
-        boolean isIdentical = rollOut(model);
+        isIdentical &= rollOut(model);
         say(PUBLISHER, model.change());
         isIdentical &= rollOut(model);
         isIdentical &= rollOutBadVersion(model);
 
         say(
                 "verified",
-                isIdentical ? "every copy is byte-identical to Anna's folder" : "a copy DIFFERS from Anna's folder");
+                isIdentical
+                        ? "every copy is byte-identical to Anna's folder"
+                        : "a copy DIFFERS from Anna's folder or file");
         say("web page", tracker);
         say("Swagger UI", tracker + "/swagger-ui.html");
         return isIdentical;
@@ -105,9 +111,30 @@ public final class Demo implements AutoCloseable {
         for (Map.Entry<String, DemoProcess> peer : peers.entrySet()) {
             peer.getValue().await(PEER_READY);
             LocalApiAddress address = LocalApiAddress.read(home(peer.getKey()).resolve(LocalApiAddress.FILE_NAME))
-                    .orElseThrow(() -> new DemoFailure("a peer is online but has no local API"));
+                    .orElseThrow(() -> new DemoFailure("an agent is online but has no local API"));
             agents.put(peer.getKey(), new LocalApiClient(address).agent());
         }
+    }
+
+    /** Returns whether all copies are identical. Machines download in turn, so each has one more source than the last. */
+    private boolean shareFile() throws IOException, InterruptedException, AgentException, DemoFailure {
+        DemoFile file = DemoFile.createIn(folder);
+        say(PUBLISHER, Advice.of("$ ").command("offer " + DemoFile.NAME));
+        file.offer(agent(PUBLISHER));
+
+        String searcher = SUBSCRIBERS.getFirst();
+        say(searcher, Advice.of("$ ").command("search " + DemoFile.SEARCH_WORD));
+        FileRow found = DemoFile.search(agent(searcher));
+        say("", "finds " + found.name() + " (" + PlainFiles.size(found.size()) + "), offered by " + found.owner());
+
+        boolean isIdentical = true;
+        for (String name : SUBSCRIBERS) {
+            Path downloads = Files.createDirectory(home(name).resolve("downloads"));
+            say(name, Advice.of("$ ").command("get " + found.name()));
+            say("", DemoFile.download(agent(name), found, downloads));
+            isIdentical &= file.isIdenticalTo(downloads.resolve(found.name()));
+        }
+        return isIdentical;
     }
 
     private void subscribe(String name) throws IOException, InterruptedException, AgentException {

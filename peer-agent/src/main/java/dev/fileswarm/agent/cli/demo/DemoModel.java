@@ -77,7 +77,7 @@ record DemoModel(Path path) {
         }
     }
 
-    private static byte[] randomBytes(int count) {
+    static byte[] randomBytes(int count) {
         byte[] bytes = new byte[count];
         new SplittableRandom().nextBytes(bytes);
         return bytes;

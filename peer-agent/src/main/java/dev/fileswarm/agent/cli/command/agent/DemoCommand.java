@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "demo",
-        description = "Show rollouts and a rollback on this machine",
+        description = "Show file sharing, rollouts and a rollback on this machine",
         footer = {"", "Examples:", "  fileswarm demo", "  fileswarm demo --once"})
 public final class DemoCommand extends Command {
     @Option(names = "--once", description = "Exit after the rollouts, with status 0 only if all copies are identical.")
