@@ -1,4 +1,4 @@
-"""Shows Fileswarm's times beside those of other tools, as a Markdown table and as an SVG chart."""
+"""Shows Fileswarm's times beside those of other tools, as a sentence, a Markdown table or an SVG chart."""
 
 import math
 from dataclasses import dataclass
@@ -38,6 +38,11 @@ def time_cell(runs: list[Timing], *, detailed: bool) -> str:
         times = [run["seconds"] for run in runs]
         cell += f" ({min(times):.{digits}f} to {max(times):.{digits}f})"
     return cell
+
+
+def sentence(comparison: Comparison) -> str:
+    ours, theirs = (time_cell(runs, detailed=False) for runs in (comparison.ours, comparison.theirs))
+    return f"{comparison.case}: Fileswarm takes **{ours}**, and {comparison.peer} takes {theirs}."
 
 
 def table(comparisons: list[Comparison], *, detailed: bool) -> str:

@@ -25,18 +25,51 @@ class ReadmeTest {
     Path folder;
 
     @Test
-    void two_people_on_one_machine_pass_a_file_as_it_stands(Tracker tracker) throws IOException, InterruptedException {
-        try (Network network = Network.join(tracker, folder)) {
-            run(block(README, "./fileswarm --home /tmp/anna").replace("/tmp", folder.toString()), network);
-
-            assertThat(folder.resolve("README.md")).hasSameBinaryContentAs(README);
+    void the_readme_runs_from_its_tracker_to_its_clean_up() throws IOException, InterruptedException {
+        String command = inline("./fileswarm tracker").replace("./fileswarm ", "") + " --port 0 --management-port 0";
+        try (Running tracker = Fileswarm.inProcess(folder.resolve("home"))
+                .start(relocated(command).split(" "))) {
+            String url = tracker.await("tracker listening on (http\\S+)").group(1);
+            try {
+                shareWithTheCommandLine(url);
+                offerWithCurl(url);
+                rollOutAFolder(url);
+            } finally {
+                run(inline("for name in"), url);
+            }
+            assertThat(folder.resolve("swarm/anna/agent.json")).doesNotExist();
+            assertThat(folder.resolve("swarm/ben/agent.json")).doesNotExist();
         }
+    }
+
+    private void shareWithTheCommandLine(String url) throws IOException, InterruptedException {
+        assertThat(run(block(README, "./fileswarm --home /tmp/swarm/anna join"), url))
+                .containsPattern("(?m)^LICENSE +anna ");
+        assertThat(folder.resolve("swarm/downloads/LICENSE")).hasSameBinaryContentAs(README.resolveSibling("LICENSE"));
+    }
+
+    private void offerWithCurl(String url) throws IOException, InterruptedException {
+        assertThat(run(block(README, "api=http"), url).lines().filter(line -> line.startsWith("{")))
+                .satisfiesExactly(
+                        offered -> assertThat(offered).contains("\"status\":\"offered\""),
+                        listed -> assertThat(listed).contains("LICENSE", "pom.xml"),
+                        found -> assertThat(found).contains("pom.xml", "carla").doesNotContain("LICENSE"));
+        assertThat(run("curl -fsSL " + find(README, "<(http\\S+swagger\\S+)>"), url))
+                .contains("swagger-ui");
+    }
+
+    private void rollOutAFolder(String url) throws IOException, InterruptedException {
+        run(block(README, "./fileswarm --home /tmp/swarm/ben subscribe"), url);
+        assertThat(folder.resolve("swarm/site/current/install.md"))
+                .hasSameBinaryContentAs(README.resolveSibling("docs/guides/install.md"));
     }
 
     @Test
     void the_curl_session_runs_as_it_stands(Tracker tracker) throws IOException, InterruptedException {
         try (Network network = Network.join(tracker, folder)) {
-            assertThat(run(block(README.resolveSibling("docs/reference/rest-api.md"), "api=http"), network))
+            assertThat(run(
+                            block(README.resolveSibling("docs/reference/rest-api.md"), "api=http"),
+                            network.trackerUrl()))
                     .contains("\"status\":\"offered\"")
                     .contains("\"name\":\"abc.txt\"")
                     .contains("\"owner\":\"carol\"")
@@ -45,9 +78,9 @@ class ReadmeTest {
     }
 
     /** In the checkout, as the README says; the tracker alone is another. @return what it printed */
-    private static String run(String session, Network network) throws IOException, InterruptedException {
+    private String run(String session, String trackerUrl) throws IOException, InterruptedException {
         ProcessBuilder shell = new ProcessBuilder(
-                        "bash", "-euc", session.replace("http://127.0.0.1:8420", network.trackerUrl()))
+                        "bash", "-euc", relocated(session).replace("http://127.0.0.1:8420", trackerUrl))
                 .directory(README.getParent().toFile())
                 .redirectErrorStream(true);
         shell.environment().put("FILESWARM_NO_BUILD", "1");
@@ -58,13 +91,23 @@ class ReadmeTest {
         return out;
     }
 
+    private String relocated(String commands) {
+        return commands.replace("/tmp/", folder + "/");
+    }
+
     /** The fenced block that starts with this text. */
     private static String block(Path page, String start) throws IOException {
-        Matcher block = Pattern.compile("```\n(" + Pattern.quote(start) + ".*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(page));
-        assertThat(block.find())
-                .as("a block in %s that starts with %s", page, start)
-                .isTrue();
-        return block.group(1);
+        return find(page, "```\\w*\n(" + Pattern.quote(start) + ".*?)```");
+    }
+
+    /** The README's inline code that starts with this text. */
+    private static String inline(String start) throws IOException {
+        return find(README, "`(" + Pattern.quote(start) + ".*?)`");
+    }
+
+    private static String find(Path page, String pattern) throws IOException {
+        Matcher matcher = Pattern.compile(pattern, Pattern.DOTALL).matcher(Files.readString(page));
+        assertThat(matcher.find()).as("/%s/ in %s", pattern, page).isTrue();
+        return matcher.group(1);
     }
 }
