@@ -104,7 +104,7 @@ final class Server {
                     .redirectError(err.writeEnd()));
             shell = started;
             startNanos = System.nanoTime();
-            watchdog = treeOf("watchdog", run).start(Watchdog.of(started, command.stopTimeout()));
+            watchdog = treeOf("watchdog", run).start(Watchdog.of(started, out, err, command.stopTimeout()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.serving;
 
+import dev.fileswarm.agent.base.libc.NativePipe;
 import dev.fileswarm.agent.fleet.hook.ProcessTree;
 import dev.fileswarm.agent.fleet.hook.Processes;
 import dev.fileswarm.agent.fleet.hook.UserEnvironment;
@@ -13,7 +14,13 @@ final class Watchdog {
     /** Its input ends when the supervisor does. The lists of process ids have a space before each id. */
     private static final String SCRIPT = """
             trap '' HUP INT TERM
+            exec 3</dev/null 4</dev/null
+            [ -p /proc/self/fd/1 ] && exec 3</proc/self/fd/1 4</proc/self/fd/2
+            exec >/dev/null 2>&1
             read -r _
+            cat <&3 & out=$!
+            cat <&4 & err=$!
+            trap 'kill -KILL $out $err' EXIT
             root=$1 left=$2 members=" $1" signalled=
 
             has() { case " $1 " in *" $2 "*) ;; *) false ;; esac; }
@@ -72,7 +79,8 @@ final class Watchdog {
 
     private Watchdog() {}
 
-    static ProcessBuilder of(Process server, Duration stopTimeout) {
+    /** The watchdog takes over reading the server's two pipes. Otherwise a server that logs while it drains would get SIGPIPE. */
+    static ProcessBuilder of(Process server, NativePipe out, NativePipe err, Duration stopTimeout) {
         ProcessBuilder builder = new ProcessBuilder(
                 "/bin/sh",
                 "-c",
@@ -83,6 +91,6 @@ final class Watchdog {
         UserEnvironment.restore(builder.environment());
         builder.environment().put("SCRIPT", SCRIPT); // keeps its line in a process list short
         builder.environment().put("SHELLS", String.join(" ", Processes.SHELLS));
-        return builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        return builder.redirectOutput(out.writeEnd()).redirectError(err.writeEnd());
     }
 }

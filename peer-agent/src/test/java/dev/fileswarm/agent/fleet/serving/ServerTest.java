@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.libc.NativePipe;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.ProcessTree;
 import dev.fileswarm.agent.service.HealthCheck;
@@ -53,7 +54,7 @@ class ServerTest {
             else:
                 signal.sigwait([signal.SIGTERM])
                 again = signal.sigtimedwait([signal.SIGTERM], 0.3)
-                print(flush=True)
+                print("." * int(os.getenv("LOG_BYTES", "0")), flush=True)
                 print("hurried" if again else "drained", file=open("events", "a"), flush=True)
             """;
 
@@ -133,10 +134,10 @@ class ServerTest {
     }
 
     @Test
-    void the_watchdog_stops_a_server_in_the_same_order() throws Exception {
+    void the_watchdog_stops_a_server_in_the_same_order_and_reads_its_output() throws Exception {
         writeDrainer();
 
-        stopByWatchdog("./wrapper | cat", Duration.ofSeconds(30));
+        stopByWatchdog("LOG_BYTES=1000000 ./wrapper | cat", Duration.ofSeconds(30));
 
         assertThat(folder.resolve("events")).hasContent("drained\nworker");
     }
@@ -149,9 +150,12 @@ class ServerTest {
     private void stopByWatchdog(String command, Duration stopTimeout) throws Exception {
         ProcessTree tree = new ProcessTree();
         try {
-            Process shell = tree.start(version().shell(command).redirectOutput(ProcessBuilder.Redirect.DISCARD));
-            awaitReady();
-            Process watchdog = Watchdog.of(shell, stopTimeout).start();
+            Process watchdog;
+            try (NativePipe output = new NativePipe()) {
+                Process shell = tree.start(version().shell(command).redirectOutput(output.writeEnd()));
+                watchdog = Watchdog.of(shell, output, output, stopTimeout).start();
+                awaitReady();
+            }
             watchdog.getOutputStream().close();
             watchdog.waitFor();
             while (!tree.findMembers().isEmpty()) Thread.sleep(10);
