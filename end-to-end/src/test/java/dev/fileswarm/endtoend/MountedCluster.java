@@ -12,9 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** A tracker process with the secrets that Helm generates, mounted as the kubelet mounts them. */
+/** A tracker with the secrets that Helm generates, mounted as the kubelet mounts them. */
 final class MountedCluster implements AutoCloseable {
     /** Every secret starts with this. */
     static final String SECRET = "mountedSecret";
@@ -23,13 +24,25 @@ final class MountedCluster implements AutoCloseable {
     private final Path secrets;
     private final List<Running> started = new CopyOnWriteArrayList<>();
     private final int port = FixedPorts.next();
+    private final Fileswarm trackerHome;
     private Running tracker;
 
+    /** Runs the tracker in this JVM. */
     MountedCluster(Path folder) throws Exception {
+        this(folder, Fileswarm::inProcess);
+    }
+
+    private MountedCluster(Path folder, UnaryOperator<Fileswarm> trackerMode) throws Exception {
         this.folder = folder;
+        this.trackerHome = trackerMode.apply(home("tracker"));
         this.secrets = Files.createDirectory(folder.resolve("secrets"));
         generateSecrets();
         startTracker();
+    }
+
+    /** For tests that kill the tracker or read its log. */
+    static MountedCluster withTrackerProcess(Path folder) throws Exception {
+        return new MountedCluster(folder, Fileswarm::asProcess);
     }
 
     /** Replaces all but the secret of a machine's key. */
@@ -45,18 +58,16 @@ final class MountedCluster implements AutoCloseable {
     }
 
     void startTracker() {
-        tracker = home("tracker")
-                .asProcess()
-                .start(
-                        "tracker",
-                        "--port=" + port,
-                        "--management-port=0",
-                        "--trusted-proxies=192.0.2.1", // closes a tracker on loopback
-                        "--certificate=" + file("tls.crt"),
-                        "--private-key=" + file("tls.key"),
-                        "--operator-token-file=" + file("token"),
-                        "--invitation-file=" + file("nodes") + ",ephemeral=300,group=nodes",
-                        "--invitation-file=" + file("lasting"));
+        tracker = trackerHome.start(
+                "tracker",
+                "--port=" + port,
+                "--management-port=0",
+                "--trusted-proxies=192.0.2.1", // closes a tracker on loopback
+                "--certificate=" + file("tls.crt"),
+                "--private-key=" + file("tls.key"),
+                "--operator-token-file=" + file("token"),
+                "--invitation-file=" + file("nodes") + ",ephemeral=300,group=nodes",
+                "--invitation-file=" + file("lasting"));
         tracker.await("listening on https://\\S+:" + port);
     }
 
@@ -101,7 +112,7 @@ final class MountedCluster implements AutoCloseable {
         return secrets.resolve(name).toString();
     }
 
-    /** The output of all long-running commands. */
+    /** The output of all long-running commands. Only that of a process includes its log messages. */
     String logs() {
         return started.stream().map(Running::output).collect(Collectors.joining("\n"));
     }

@@ -25,7 +25,7 @@ class NodeLifeTest {
 
     @Test
     void a_node_survives_restarts_and_wiped_disks() throws Exception {
-        try (MountedCluster cluster = new MountedCluster(folder)) {
+        try (MountedCluster cluster = MountedCluster.withTrackerProcess(folder)) {
             Fileswarm node = cluster.pod(NODE).with("FILESWARM_SITE", "eu-west-1a");
             configure("0");
             Running agent = node.start("peer");
@@ -107,7 +107,7 @@ class NodeLifeTest {
 
     @Test
     void a_running_node_joins_again_when_the_tracker_has_forgotten_it() throws Exception {
-        try (MountedCluster cluster = new MountedCluster(folder)) {
+        try (MountedCluster cluster = MountedCluster.withTrackerProcess(folder)) {
             Fileswarm anna = cluster.publisher();
             shell(folder, "cp $(find tracker -name store.journal) backup");
             configure("0");
