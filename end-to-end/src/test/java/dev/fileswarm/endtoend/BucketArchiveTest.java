@@ -36,19 +36,20 @@ class BucketArchiveTest extends BucketScenario {
         push(1, "--wait-copies 1");
         push(2, "--wait-copies 1");
         Path file = network.file("one.bin", 1_000, 1);
-        run("anna", "push %s file --wait-copies 1", file).expect(0);
+        run(owner, "push %s file --wait-copies 1", file).expect(0);
         Path hollow =
                 Files.createFile(network.folder("hollow").resolve("nothing")).getParent();
-        run("anna", "push %s hollow --wait-copies 1", hollow).expect(0);
+        run(owner, "push %s hollow --wait-copies 1", hollow).expect(0);
         assertThat(bucket.proxy.requests("PUT" + SHARD)).hasSize(1);
         subscribe("vault", "--wait").expect(0);
-        assertThat(folder.resolve("vault/store/transit/anna/model/versions")).isEmptyDirectory();
+        assertThat(folder.resolve("vault/store/transit/" + owner + "/model/versions"))
+                .isEmptyDirectory();
         assertThat(run("vault", "subscriptions --json").out())
-                .contains("\"archivedVersions\":[2,1]", bucket.url("store/anna/model"));
+                .contains("\"archivedVersions\":[2,1]", bucket.url("store/" + owner + "/model"));
         URI metrics = URI.create(vault.await("the metrics are at (\\S+)").group(1));
         assertThat(RestPeer.fetch(HttpRequest.newBuilder(metrics)).body())
-                .containsPattern("archive_versions.*anna/model.* 2")
-                .containsPattern("archive_newest_version.*anna/file.* 1");
+                .containsPattern("archive_versions.*" + owner + "/model.* 2")
+                .containsPattern("archive_newest_version.*" + owner + "/file.* 1");
         assertThat(run("vault", "doctor").out())
                 .contains(bucket.url("store") + " at 127.0.0.1", "credentials from AWS_ACCESS_KEY_ID");
         vault.stop();
@@ -57,7 +58,8 @@ class BucketArchiveTest extends BucketScenario {
         bucket.proxy.reset();
         Files.writeString(
                 network.folder("fresh").resolve("config.toml"),
-                "[[subscription]]\nartifact = \"anna/*\"\narchive = true\ninto = \"" + bucket.url("store/") + "\"\n");
+                "[[subscription]]\nartifact = \"" + owner + "/*\"\narchive = true\ninto = \"" + bucket.url("store/")
+                        + "\"\n");
         online(home("fresh"), "fresh");
         awaitArchived("fresh", "v2, v1");
         assertThat(bucket.proxy.requests("GET" + SHARD)).isEmpty();
@@ -75,15 +77,15 @@ class BucketArchiveTest extends BucketScenario {
         bucket.proxy.refuse("PUT .*/versions/.*", 403, "AccessDenied");
         push(1, "");
         assertThat(subscribe("vault", "--wait").expect(1).err()).contains("access is denied", "s3:PutObject");
-        run("anna", "push %s model --wait-copies 1 --timeout 2s", source(1)).expect(1);
+        run(owner, "push %s model --wait-copies 1 --timeout 2s", source(1)).expect(1);
         publisher.stop();
         vault.stop();
         Running restarted = online(home("vault"), "vault");
-        restarted.await("cannot archive anna/model:v1");
-        assertThat(run("vault", "versions anna/model --json").out())
+        restarted.await("cannot archive " + owner + "/model:v1");
+        assertThat(run("vault", "versions " + owner + "/model --json").out())
                 .contains("\"completeCopies\":0", "\"archivedOn\":[]");
         assertThat(restarted.output()
-                        + run("vault", "rollout status anna/model").out())
+                        + run("vault", "rollout status " + owner + "/model").out())
                 .doesNotContain(TestBucket.KEY_ID);
 
         bucket.proxy.reset();
@@ -113,7 +115,7 @@ class BucketArchiveTest extends BucketScenario {
         });
         network.peer("web");
         Running download = network.home("web")
-                .start("get", "anna/model", "--into", network.folder("got").toString());
+                .start("get", owner + "/model", "--into", network.folder("got").toString());
         awaitReason("vault", key + " is missing or damaged");
         download.await("no source online");
         bucket.proxy.reset();
@@ -122,20 +124,20 @@ class BucketArchiveTest extends BucketScenario {
                 .as("a new worker knows the damage")
                 .contains(key);
 
-        network.peer("anna");
+        network.peer(owner);
         assertThat(download.awaitExit()).isZero();
         subscribe("vault", "--wait").expect(0);
         assertThat(Arrays.equals(bucket.get(key), intact)).isTrue();
 
-        List<String> objects = bucket.keys(MODEL + "objects/");
+        List<String> objects = bucket.keys(modelPrefix + "objects/");
         objects.forEach(bucket::delete);
         subscribe("vault", "").expect(0);
-        eventually(() -> assertThat(bucket.keys(MODEL + "objects/")).isEqualTo(objects));
+        eventually(() -> assertThat(bucket.keys(modelPrefix + "objects/")).isEqualTo(objects));
         subscribe("vault", "--wait").expect(0);
-        bucket.put(bucket.keys(MODEL + "versions/").getFirst(), "{");
+        bucket.put(bucket.keys(modelPrefix + "versions/").getFirst(), "{");
         subscribe("vault", "").expect(0);
-        eventually(() ->
-                run("anna", "import %s copy", bucket.url(MODEL + "versions/v1")).expect(0));
+        eventually(() -> run(owner, "import %s copy", bucket.url(modelPrefix + "versions/v1"))
+                .expect(0));
     }
 
     @Test
@@ -143,7 +145,7 @@ class BucketArchiveTest extends BucketScenario {
         startArchive("vault", "");
         push(1, "--wait-copies 1");
         Path file = network.file("one.bin", 1_000, 1);
-        run("anna", "push %s model:small --wait-copies 1", file).expect(0);
+        run(owner, "push %s model:small --wait-copies 1", file).expect(0);
         publisher.stop();
         bucket.proxy.intercept((request, server) -> {
             if (request.matches("GET" + SHARD)) return S3Proxy.Answer.error(403, "InvalidObjectState");
@@ -159,7 +161,7 @@ class BucketArchiveTest extends BucketScenario {
         network.peer("web");
         assertDownloads("web", "model:v2", file);
 
-        network.peer("anna");
+        network.peer(owner);
         push(3, "--wait-copies 1");
         awaitArchived("vault", "v3, v2, v1");
     }
@@ -173,7 +175,7 @@ class BucketArchiveTest extends BucketScenario {
         publisher.stop();
         network.peers("part", "web");
 
-        run("part", "get anna/model --include shard --into %s", network.folder("some"))
+        run("part", "get " + owner + "/model --include shard --into %s", network.folder("some"))
                 .expect(0);
         assertThat(Files.mismatch(folder.resolve("some/model/shard"), source(1).resolve("shard")))
                 .isEqualTo(-1);
@@ -190,7 +192,7 @@ class BucketArchiveTest extends BucketScenario {
     void an_upload_from_a_copy_that_disappears_goes_on_from_the_swarm() throws IOException {
         online(home("vault"), "vault");
         push(1, "");
-        run("vault", "get anna/model --into %s", network.folder("own")).expect(0);
+        run("vault", "get " + owner + "/model --into %s", network.folder("own")).expect(0);
         AtomicInteger listings = new AtomicInteger();
         bucket.proxy.intercept((request, server) -> {
             // The first listing is the audit's, and the second the upload's.
@@ -204,13 +206,13 @@ class BucketArchiveTest extends BucketScenario {
     @Test
     void intact_objects_that_are_not_the_signed_content_are_not_served() throws Exception {
         Running vault = startArchive("vault", "");
-        run("anna", "push %s model --wait-copies 1", network.file("one.bin", 100, 1))
+        run(owner, "push %s model --wait-copies 1", network.file("one.bin", 100, 1))
                 .expect(0);
         vault.stop();
         publisher.stop();
         // The root of a content of one block is its SHA-256.
-        String objects = MODEL + "objects/public/";
-        String key = bucket.keys(MODEL + "versions/").getFirst();
+        String objects = modelPrefix + "objects/public/";
+        String key = bucket.keys(modelPrefix + "versions/").getFirst();
         String record = new String(bucket.get(key), StandardCharsets.UTF_8);
         String mapId = record.replaceFirst(".*\"body\":\"([^\"]+).*", "$1");
         byte[] other = random(100, 2);
@@ -220,34 +222,34 @@ class BucketArchiveTest extends BucketScenario {
         byte[] forged = record.replace(mapId, forgedId).getBytes(StandardCharsets.UTF_8);
         bucket.put(objects + sha256(other) + "-100", other);
         bucket.put(objects + forgedId, map);
-        bucket.put(MODEL + "versions/v1-" + sha256(forged).substring(0, 16) + ".json", forged);
+        bucket.put(modelPrefix + "versions/v1-" + sha256(forged).substring(0, 16) + ".json", forged);
         bucket.delete(key);
 
         startArchive("fresh", "--wait");
         network.peer("web");
         network.home("web")
-                .start("get", "anna/model", "--into", network.folder("got").toString());
+                .start("get", owner + "/model", "--into", network.folder("got").toString());
         awaitReason("fresh", forgedId + " is missing or damaged");
-        run("web", "import %s copy", bucket.url(MODEL + "versions/v1")).expect(6);
+        run("web", "import %s copy", bucket.url(modelPrefix + "versions/v1")).expect(6);
     }
 
     @Test
     void cleaning_waits_a_day_and_spares_tags_and_foreign_objects() throws IOException {
         List<String> foreign = List.of(
-                MODEL + "objects/public/notes",
-                MODEL + "versions/v1.json",
-                MODEL + "removed/notes",
-                "store/anna/model-hf/objects/public/" + "0".repeat(64) + "-1");
+                modelPrefix + "objects/public/notes",
+                modelPrefix + "versions/v1.json",
+                modelPrefix + "removed/notes",
+                "store/" + owner + "/model-hf/objects/public/" + "0".repeat(64) + "-1");
         foreign.forEach(key -> bucket.put(key, "x"));
         startArchive("vault", "--keep 1");
-        run("anna", "push %s model:stable --wait-copies 1", source(1)).expect(0);
-        run("anna", "untag model stable").expect(0);
+        run(owner, "push %s model:stable --wait-copies 1", source(1)).expect(0);
+        run(owner, "untag model stable").expect(0);
         for (int version = 2; version <= 5; version++) push(version, "--wait-copies 1");
         awaitArchived("vault", "v5, v4, v3, v1");
-        List<String> objects = bucket.keys(MODEL + "objects/");
+        List<String> objects = bucket.keys(modelPrefix + "objects/");
 
-        String stray = MODEL + "objects/public/" + "f".repeat(64) + "-1";
-        String damaged = MODEL + "versions/v99-" + "0".repeat(16) + ".json";
+        String stray = modelPrefix + "objects/public/" + "f".repeat(64) + "-1";
+        String damaged = modelPrefix + "versions/v99-" + "0".repeat(16) + ".json";
         bucket.put(damaged, "{");
         bucket.put(stray, "x");
         bucket.proxy.age("LIST .*objects/.*");
@@ -258,35 +260,35 @@ class BucketArchiveTest extends BucketScenario {
         subscribe("vault", "--keep 1").expect(0);
         eventually(() -> assertThat(run("vault", "subscriptions --json").out())
                 .contains("\"state\":\"archived\"", "\"reason\":null"));
-        assertThat(bucket.keys(MODEL + "objects/")).isEqualTo(objects);
+        assertThat(bucket.keys(modelPrefix + "objects/")).isEqualTo(objects);
 
         bucket.proxy.age("LIST .*");
         subscribe("vault", "--keep 1").expect(0);
         // Only v2 had its small files, its index, and the maps of its index and its body.
-        eventually(() -> assertThat(bucket.keys(MODEL + "objects/")).hasSize(objects.size() - 4));
+        eventually(() -> assertThat(bucket.keys(modelPrefix + "objects/")).hasSize(objects.size() - 4));
         assertThat(bucket.keys("")).containsAll(foreign);
 
-        run("anna", "rm model --yes").expect(0);
+        run(owner, "rm model --yes").expect(0);
         subscribe("vault", "--keep 1").expect(0);
         for (int version : List.of(1, 3, 4, 5)) {
-            run("anna", "import %s copy", bucket.url(MODEL + "versions/v" + version))
+            run(owner, "import %s copy", bucket.url(modelPrefix + "versions/v" + version))
                     .expect(0);
-            assertDownloads("anna", "copy", source(version));
+            assertDownloads(owner, "copy", source(version));
         }
     }
 
     @Test
     void a_second_archive_only_serves_until_the_lease_ends() throws IOException {
         online(home("first"), "first");
-        run("first", "subscribe anna/model:stable --archive --into %s", bucket.url("store"))
+        run("first", "subscribe " + owner + "/model:stable --archive --into %s", bucket.url("store"))
                 .expect(0);
-        run("anna", "push %s model:stable --wait-copies 1", source(1)).expect(0);
+        run(owner, "push %s model:stable --wait-copies 1", source(1)).expect(0);
         Running second = startArchive("second", "--wait");
         push(2, "");
         awaitReason("second", "the archive first writes");
-        assertThat(bucket.keys(MODEL + "versions/")).hasSize(1);
+        assertThat(bucket.keys(modelPrefix + "versions/")).hasSize(1);
 
-        run("first", "unsubscribe anna/model").expect(0);
+        run("first", "unsubscribe " + owner + "/model").expect(0);
         subscribe("second", "--wait").expect(0);
         bucket.proxy.refuse("PUT .*_lease.json", 403, "AccessDenied");
         second.stop();
@@ -304,16 +306,17 @@ class BucketArchiveTest extends BucketScenario {
         online(home("fresh"), "fresh");
         network.peers("ben", "eve");
         push(1, "--readers vault,fresh,ben --wait-copies 1");
-        assertThat(bucket.keys(MODEL + "objects/")).isNotEmpty().noneMatch(key -> key.contains("/public/"));
+        assertThat(bucket.keys(modelPrefix + "objects/")).isNotEmpty().noneMatch(key -> key.contains("/public/"));
         vault.stop();
         publisher.stop();
         subscribe("fresh", "--wait").expect(0);
         Matcher index = Pattern.compile("tree-([0-9a-f-]+)")
-                .matcher(run("ben", "versions anna/model --json").out());
+                .matcher(run("ben", "versions " + owner + "/model --json").out());
         assertThat(index.find()).isTrue();
 
         bucket.proxy.reset();
-        run("eve", "get anna/model --into %s", network.folder("denied")).expect(3);
+        run("eve", "get " + owner + "/model --into %s", network.folder("denied"))
+                .expect(3);
         assertThat(run(
                                 "eve",
                                 "get %s --from fresh --give-up-after 3 --into %s --json",
@@ -324,18 +327,18 @@ class BucketArchiveTest extends BucketScenario {
         assertThat(contentReads()).isEmpty();
         assertDownloads("ben", "model", source(1));
         assertThat(contentReads()).isNotEmpty();
-        assertThat(run("ben", "import %s copy", bucket.url(MODEL + "versions/v1"))
+        assertThat(run("ben", "import %s copy", bucket.url(modelPrefix + "versions/v1"))
                         .err())
                 .contains("is private", "--readers");
         assertThat(run("ben", "import %s copy", bucket.url("store")).err()).contains("contains an archive");
-        run("ben", "import %s copy --readers anna", bucket.url(MODEL + "versions/v1"))
+        run("ben", "import %s copy --readers " + owner, bucket.url(modelPrefix + "versions/v1"))
                 .expect(0);
     }
 
     /** The reads of the only version's objects, without its maps, which a new archive reads for its first cleaning. */
     private List<String> contentReads() {
         JsonNode record = new JsonMapper()
-                .readTree(bucket.get(bucket.keys(MODEL + "versions/").getFirst()));
+                .readTree(bucket.get(bucket.keys(modelPrefix + "versions/").getFirst()));
         List<String> maps = Stream.of("index", "cuts", "body")
                 .map(part -> record.get(part).asString())
                 .toList();
@@ -348,20 +351,20 @@ class BucketArchiveTest extends BucketScenario {
     void doctor_names_the_artifacts_that_an_archive_does_not_serve() throws IOException {
         Running vault = startArchive("vault", "");
         push(1, "--readers vault --wait-copies 1");
-        run("anna", "push %s file --wait-copies 1", network.file("one.bin", 100, 1))
+        run(owner, "push %s file --wait-copies 1", network.file("one.bin", 100, 1))
                 .expect(0);
-        bucket.put("store/anna/notes/todo", "x");
+        bucket.put("store/" + owner + "/notes/todo", "x");
         vault.stop();
 
         startArchive("fresh", "--wait");
         assertThat(run("fresh", "doctor").expect(0).out())
-                .contains("does not serve: anna/model\n", "not a reader")
+                .contains("does not serve: " + owner + "/model\n", "not a reader")
                 .doesNotContain("all is well");
-        run("anna", "readers model add fresh").expect(0);
+        run(owner, "readers model add fresh").expect(0);
         awaitArchived("fresh", "v1");
         assertThat(run("fresh", "doctor").out()).contains("all is well");
-        run("anna", "rm file --yes").expect(0);
-        eventually(() -> assertThat(run("fresh", "doctor").out()).contains("does not serve: anna/file\n"));
+        run(owner, "rm file --yes").expect(0);
+        eventually(() -> assertThat(run("fresh", "doctor").out()).contains("does not serve: " + owner + "/file\n"));
     }
 
     @Test
@@ -370,19 +373,19 @@ class BucketArchiveTest extends BucketScenario {
         push(1, "--wait-copies 1");
         String key = shardKey();
         bucket.put(key, random(bucket.get(key).length, 99));
-        String version = bucket.url(MODEL + "versions/v1");
+        String version = bucket.url(modelPrefix + "versions/v1");
 
         bucket.proxy.refuse("PUT .*/damaged/.*", 403, "AccessDenied");
-        String denied = run("anna", "import %s copy", version).expect(6).err();
+        String denied = run(owner, "import %s copy", version).expect(6).err();
         bucket.proxy.reset();
-        String reported = run("anna", "import %s copy", version).expect(6).err();
-        assertThat(bucket.keys(MODEL + "damaged/")).containsExactly(key.replace("/objects/", "/damaged/"));
+        String reported = run(owner, "import %s copy", version).expect(6).err();
+        assertThat(bucket.keys(modelPrefix + "damaged/")).containsExactly(key.replace("/objects/", "/damaged/"));
         assertThat(denied).contains(key, "s3:PutObject").doesNotContain("within an hour");
         assertThat(reported).contains(key, "within an hour");
 
         subscribe("vault", "").expect(0);
-        eventually(() -> assertThat(bucket.keys(MODEL + "damaged/")).isEmpty());
-        run("anna", "import %s copy", version).expect(0);
+        eventually(() -> assertThat(bucket.keys(modelPrefix + "damaged/")).isEmpty());
+        run(owner, "import %s copy", version).expect(0);
     }
 
     @Test
@@ -390,7 +393,7 @@ class BucketArchiveTest extends BucketScenario {
         startArchive("vault", "");
         push(1, "--wait-copies 1");
         push(2, "--wait-copies 1");
-        assertThat(run("anna", "import %s copy", bucket.url(MODEL + "versions/v9"))
+        assertThat(run(owner, "import %s copy", bucket.url(modelPrefix + "versions/v9"))
                         .expect(3)
                         .err())
                 .contains("has no v9", "v2, v1");
@@ -402,18 +405,18 @@ class BucketArchiveTest extends BucketScenario {
         push(1, "--wait-copies 1");
         awaitArchived("vault", "v1");
         vault.stop();
-        eventually(() -> assertThat(run("anna", "versions model").err()).contains("(offline)"));
-        assertThat(run("anna", "versions model").err()).contains("v1 (its last report, which may be out of date)");
+        eventually(() -> assertThat(run(owner, "versions model").err()).contains("(offline)"));
+        assertThat(run(owner, "versions model").err()).contains("v1 (its last report, which may be out of date)");
     }
 
     @Test
     void an_unusable_bucket_is_refused_with_the_reason() {
         online(home("vault"), "vault");
-        assertThat(run("vault", "subscribe anna/* --into %s", bucket.url("store"))
+        assertThat(run("vault", "subscribe " + owner + "/* --into %s", bucket.url("store"))
                         .expect(2)
                         .err())
-                .contains("only an archive", "subscribe 'anna/*' --archive --into " + bucket.url("store"));
-        assertThat(run("vault", "subscribe anna/* --archive --into s3://no-such-bucket")
+                .contains("only an archive", "subscribe '" + owner + "/*' --archive --into " + bucket.url("store"));
+        assertThat(run("vault", "subscribe " + owner + "/* --archive --into s3://no-such-bucket")
                         .expect(3)
                         .err())
                 .contains("has no such bucket");
@@ -434,7 +437,7 @@ class BucketArchiveTest extends BucketScenario {
     }
 
     private String shardKey() {
-        return bucket.keys(MODEL).stream()
+        return bucket.keys(modelPrefix).stream()
                 .filter(one -> one.matches(SHARD))
                 .findFirst()
                 .orElseThrow();
@@ -449,7 +452,8 @@ class BucketArchiveTest extends BucketScenario {
     }
 
     private void awaitCopies(int copies) {
-        eventually(() ->
-                assertThat(run("vault", "versions anna/model --json").out()).contains("\"completeCopies\":" + copies));
+        eventually(() -> assertThat(
+                        run("vault", "versions " + owner + "/model --json").out())
+                .contains("\"completeCopies\":" + copies));
     }
 }

@@ -31,12 +31,12 @@ class BucketImportTest extends BucketScenario {
             return read == 2 || read == 3 ? server.call().broken() : server.call();
         });
         assertThat(importRun().expect(1).err()).contains("object-changed", "nothing is published");
-        run("anna", "versions model").expect(3);
+        run(owner, "versions model").expect(3);
 
         put(expected, "late", random(4, 3));
-        Files.write(folder.resolve("anna/imports/model/sub/a b+c%2Fü?#.json"), new byte[100]);
+        Files.write(folder.resolve(owner + "/imports/model/sub/a b+c%2Fü?#.json"), new byte[100]);
         assertThat(importRun().expect(0).out()).contains("\"bytesDownloaded\":104", "\"files\":4", "\"omitted\":1");
-        assertDownloads("anna", "model", expected);
+        assertDownloads(owner, "model", expected);
         assertThat(importRun().expect(0).out()).contains("\"created\":false", "\"bytesDownloaded\":0");
 
         put(expected, "late", random(4, 4));
@@ -46,9 +46,9 @@ class BucketImportTest extends BucketScenario {
         });
         assertThat(importRun().expect(1).err()).contains("object-changed");
         bucket.proxy.reset();
-        assertThat(importRun().expect(0).out()).contains("anna/model:v2", "\"bytesDownloaded\":3");
-        assertDownloads("anna", "model", expected);
-        assertThat(run("anna", "import %s one:beta --canary 1 --json", bucket.url("run/late"))
+        assertThat(importRun().expect(0).out()).contains(owner + "/model:v2", "\"bytesDownloaded\":3");
+        assertDownloads(owner, "model", expected);
+        assertThat(run(owner, "import %s one:beta --canary 1 --json", bucket.url("run/late"))
                         .expect(0)
                         .out())
                 .contains("\"files\":1", "\"tag\":\"beta\"");
@@ -70,12 +70,12 @@ class BucketImportTest extends BucketScenario {
             assertThat(importRun().expect(1).err()).as(key).contains("name-refused");
         }
         assertThat(bucket.proxy.requests("GET .*")).isEmpty();
-        assertThat(folder.resolve("anna/escaped")).doesNotExist();
+        assertThat(folder.resolve(owner + "/escaped")).doesNotExist();
     }
 
     @Test
     void each_failure_is_explained_without_a_credential() throws IOException {
-        Fileswarm anna = home("anna");
+        Fileswarm anna = home(owner);
         assertFails(anna, "has no objects");
         bucket.put("run/file", "x");
         assertFails(anna.with("AWS_SECRET_ACCESS_KEY", "wrong"), "rejects the credentials from AWS_ACCESS_KEY_ID");
@@ -117,7 +117,7 @@ class BucketImportTest extends BucketScenario {
     void a_pod_assumes_its_own_role() throws IOException {
         bucket.proxy.intercept((_, _) -> S3Proxy.Answer.error(400, "")
                 .withText("<ErrorResponse><Error><Code>InvalidIdentityToken</Code></Error></ErrorResponse>"));
-        Fileswarm pod = home("anna")
+        Fileswarm pod = home(owner)
                 .asProcess()
                 .with("AWS_ACCESS_KEY_ID", "")
                 .with("AWS_SECRET_ACCESS_KEY", "")
@@ -152,24 +152,25 @@ class BucketImportTest extends BucketScenario {
         put(expected, "image", image);
         for (String name : List.of("ens/1", "hadoop")) Files.createDirectories(expected.resolve(name));
         for (String key : List.of("run/ens/1/", "run/hadoop_$folder$", "run/old.log/")) bucket.put(key, "");
-        Path stale =
-                Files.createDirectories(folder.resolve("anna/imports/model")).resolve("image");
+        Path stale = Files.createDirectories(folder.resolve(owner + "/imports/model"))
+                .resolve("image");
         Files.write(stale, random(1 << 20, 1));
         startArchive("vault", "");
 
         importRun().expect(0);
         awaitArchived("vault", "v1");
-        run("anna", "import %s restored", bucket.url(MODEL + "versions/v1")).expect(0);
+        run(owner, "import %s restored", bucket.url(modelPrefix + "versions/v1"))
+                .expect(0);
 
         Process du = new ProcessBuilder(
-                        "du", "-sk", folder.resolve("anna/store/trees").toString())
+                        "du", "-sk", folder.resolve(owner + "/store/trees").toString())
                 .start();
         try (BufferedReader out = du.inputReader(StandardCharsets.UTF_8)) {
             assertThat(Long.parseLong(out.readLine().split("\\s", -1)[0]))
                     .as("KiB")
                     .isLessThan(5_000);
         }
-        assertDownloads("anna", "restored", expected);
+        assertDownloads(owner, "restored", expected);
     }
 
     @Test
@@ -177,20 +178,21 @@ class BucketImportTest extends BucketScenario {
         startArchive("vault", "");
         push(1, "--wait-copies 1");
         Path file = network.file("one.bin", 1_000, 1);
-        run("anna", "push %s file --wait-copies 1", file).expect(0);
+        run(owner, "push %s file --wait-copies 1", file).expect(0);
         network.close();
         network = Network.start(Files.createDirectory(folder.resolve("next")));
-        network.peer("anna");
+        network.peer(owner);
 
-        run("anna", "import %s file", bucket.url("store/anna/file/versions/v1")).expect(0);
-        assertDownloads("anna", "file", file);
+        run(owner, "import %s file", bucket.url("store/" + owner + "/file/versions/v1"))
+                .expect(0);
+        assertDownloads(owner, "file", file);
         bucket.proxy.age("LIST .*");
         startArchive("vault", "--keep 1");
         for (int version = 2; version <= 5; version++) push(version, "--wait-copies 1");
         awaitArchived("vault", "v4, v3, v2");
-        run("anna", "import %s model", bucket.url(MODEL + "versions/v1")).expect(0);
-        assertDownloads("anna", "model", source(1));
-        assertThat(run("anna", "import %s part --include config", bucket.url(MODEL + "versions/v1"))
+        run(owner, "import %s model", bucket.url(modelPrefix + "versions/v1")).expect(0);
+        assertDownloads(owner, "model", source(1));
+        assertThat(run(owner, "import %s part --include config", bucket.url(modelPrefix + "versions/v1"))
                         .expect(0)
                         .out())
                 .contains("1 of 3 files");
@@ -209,6 +211,6 @@ class BucketImportTest extends BucketScenario {
     }
 
     private Fileswarm.Result importRun() {
-        return run("anna", "import %s model --exclude *.log --json", bucket.url("run"));
+        return run(owner, "import %s model --exclude *.log --json", bucket.url("run"));
     }
 }

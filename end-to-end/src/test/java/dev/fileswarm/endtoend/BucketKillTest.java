@@ -38,7 +38,7 @@ class BucketKillTest extends BucketScenario {
     @MethodSource("seeds")
     void every_version_that_was_reported_as_archived_comes_back(int seed) throws Exception {
         Running first = startArchive("vault", "--keep 1");
-        run("anna", "push %s model:stable --wait-copies 1", source(++pushed)).expect(0);
+        run(owner, "push %s model:stable --wait-copies 1", source(++pushed)).expect(0);
         while (pushed < 4) push(++pushed, "--wait-copies 1");
         first.stop();
         network.peer("checker");
@@ -52,19 +52,19 @@ class BucketKillTest extends BucketScenario {
             killAt(step, random.nextBoolean());
             // The oldest untagged version may be gone only if the newest has taken its place.
             boolean hasNewest =
-                    !bucket.keys(MODEL + "versions/v" + pushed + "-").isEmpty();
+                    !bucket.keys(modelPrefix + "versions/v" + pushed + "-").isEmpty();
             if (!hasNewest)
-                assertThat(run("anna", "versions model --limit 1 --json").out())
+                assertThat(run(owner, "versions model --limit 1 --json").out())
                         .as(step)
                         .contains("\"archivedOn\":[]");
             for (int version : List.of(1, pushed - 2, pushed - 1, hasNewest ? pushed : pushed - 3)) {
-                run("checker", "import %s check", bucket.url(MODEL + "versions/v" + version))
+                run("checker", "import %s check", bucket.url(modelPrefix + "versions/v" + version))
                         .expect(0);
-                run("anna", "verify %s checker/check", source(version)).expect(0);
+                run(owner, "verify %s checker/check", source(version)).expect(0);
             }
             Running recovered = online(home("vault"), "vault");
             subscribe("vault", "--keep 1 --wait").expect(0);
-            eventually(() -> assertThat(bucket.keys(MODEL + "versions/")).hasSize(4));
+            eventually(() -> assertThat(bucket.keys(modelPrefix + "versions/")).hasSize(4));
             recovered.stop();
         }
 

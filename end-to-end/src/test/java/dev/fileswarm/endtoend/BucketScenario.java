@@ -11,17 +11,25 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A bucket, a tracker and the publisher anna. */
+/** A bucket, a tracker and a publisher. All tests publish the same content, so concurrent classes cannot share a tracker. */
+@ExtendWith(SharedTracker.PerClass.class)
 @Tag("slow")
 abstract class BucketScenario {
-    static final String MODEL = "store/anna/model/";
+    private static final AtomicInteger OWNERS = new AtomicInteger();
+
+    /** The publisher's name. Each test has its own, because the tracker never reuses an artifact's version numbers. */
+    final String owner = "anna" + OWNERS.incrementAndGet();
+
+    final String modelPrefix = "store/" + owner + "/model/";
 
     @TempDir
     Path folder;
@@ -31,16 +39,20 @@ abstract class BucketScenario {
     Running publisher;
 
     @BeforeEach
-    void start() throws IOException {
+    void start(Tracker tracker) throws IOException {
         bucket = new TestBucket();
-        network = Network.start(folder);
-        publisher = network.peer("anna");
+        network = Network.join(tracker, folder);
+        publisher = network.peer(owner);
     }
 
     @AfterEach
-    void stop() {
-        if (network != null) network.close();
-        if (bucket != null) bucket.close();
+    void stop(Tracker tracker) {
+        try {
+            if (network != null) network.close();
+            if (bucket != null) bucket.close();
+        } finally {
+            tracker.removeMembers();
+        }
     }
 
     /** A home that has the bucket's credentials. */
@@ -73,7 +85,7 @@ abstract class BucketScenario {
     }
 
     Fileswarm.Result subscribe(String name, String options) {
-        return run(name, "subscribe anna/* --archive --into %s " + options, bucket.url("store"));
+        return run(name, "subscribe " + owner + "/* --archive --into %s " + options, bucket.url("store"));
     }
 
     static byte[] random(int bytes, long seed) {
@@ -96,25 +108,25 @@ abstract class BucketScenario {
     }
 
     void push(int version, String options) throws IOException {
-        run("anna", "push %s model " + options, source(version)).expect(0);
+        run(owner, "push %s model " + options, source(version)).expect(0);
     }
 
     void awaitArchived(String archive, String versions) {
-        eventually(() -> assertThat(run(archive, "versions anna/model").err())
+        eventually(() -> assertThat(run(archive, "versions " + owner + "/model").err())
                 .contains("archived on " + archive + ": " + versions + "\n"));
     }
 
     /** Downloads a version, and compares it with a folder or a file. */
     void assertDownloads(String machine, String version, Path expected) throws IOException {
         Path into = Files.createTempDirectory(folder, "download");
-        run(machine, "get anna/" + version + " --into %s", into).expect(0);
+        run(machine, "get " + owner + "/" + version + " --into %s", into).expect(0);
         try (Stream<Path> children = Files.list(into)) {
             assertThat(idOf(children.findFirst().orElseThrow())).isEqualTo(idOf(expected));
         }
     }
 
     private String idOf(Path path) {
-        return run("anna", "id %s", path).expect(0).out().split("\\s", -1)[0];
+        return run(owner, "id %s", path).expect(0).out().split("\\s", -1)[0];
     }
 
     static void eventually(ThrowingRunnable assertion) {

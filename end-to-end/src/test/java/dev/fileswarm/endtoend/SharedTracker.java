@@ -15,7 +15,22 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * <p>Classes run concurrently. A class that uses this tracker must not stop it, and must choose peer and file names that no
  * other class uses.
  */
-final class SharedTracker implements ParameterResolver {
+sealed class SharedTracker implements ParameterResolver {
+    /** A tracker that only the tests of one class share. They run in turn, so they may call {@link Tracker#removeMembers}. */
+    static final class PerClass extends SharedTracker {
+        @Override
+        ExtensionContext scope(ExtensionContext context) {
+            return context.getTestMethod().isPresent()
+                    ? scope(context.getParent().orElseThrow())
+                    : context;
+        }
+    }
+
+    /** The context whose end stops the tracker. */
+    ExtensionContext scope(ExtensionContext context) {
+        return context.getRoot();
+    }
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == Tracker.class;
@@ -23,8 +38,8 @@ final class SharedTracker implements ParameterResolver {
 
     @Override
     public Tracker resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getRoot()
-                .getStore(Namespace.create(SharedTracker.class))
+        return scope(context)
+                .getStore(Namespace.create(getClass()))
                 .computeIfAbsent(Tracker.class, _ -> start(), Tracker.class);
     }
 

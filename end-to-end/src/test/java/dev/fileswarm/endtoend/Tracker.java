@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** A tracker on the embedded store, or on the store that the environment names. */
 final class Tracker implements AutoCloseable {
@@ -50,6 +51,14 @@ final class Tracker implements AutoCloseable {
 
     Running running() {
         return running;
+    }
+
+    /** Frees all names. The members' artifacts, holdings and subscriptions go with them. */
+    void removeMembers() {
+        RestPeer operator =
+                new RestPeer(url, "", running.await("operator +token ([^ ,]+)").group(1));
+        for (JsonNode member : operator.send("GET", "/peers?limit=1000", null).required("items"))
+            operator.send("DELETE", "/peers/" + member.required("name").asString(), null);
     }
 
     /** Starts the tracker again on the same port and data, after it was stopped or killed. */
