@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Today's agent uses the trees, downloads, subscriptions and gateway cache that a release stored. See compatibility/artifacts.py. */
 @ParameterizedClass
+@Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "SECOND")
 @Order(1) // among the longest classes, so it starts first
 class ReleasedArtifactsTest {

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** In the same homes, commands print what the release printed, and end with the same status. Lines and JSON fields may be added. */
 @ParameterizedClass
+@Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "SECOND")
 class ReleasedOutputTest {
     /** Whether these lines appear depends on timing. */

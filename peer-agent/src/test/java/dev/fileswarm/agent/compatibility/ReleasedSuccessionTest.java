@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Today's agent follows the change of keys that a release signed, and keeps to one that it followed. See compatibility/models.py. */
 @ParameterizedClass
+@Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "FIFTH")
 class ReleasedSuccessionTest {
     private static final String SUCCESSIONS = "/api/v1/peers/rita/successions";
