@@ -6,6 +6,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;
 import java.util.List;
@@ -59,15 +60,12 @@ public final class ArtifactClient {
      */
     public record Sequence(
             long lastNumber, long lastCounter, @Nullable Long reportedCounter) {
-        /** The largest integer that JSON numbers represent exactly. */
-        private static final long MAX = (1L << 53) - 1;
-
         public Sequence {
             if (lastNumber < 0
-                    || lastNumber > MAX
+                    || lastNumber > Report.MAX_INTEGER
                     || lastCounter < 0
-                    || lastCounter > MAX
-                    || (reportedCounter != null && reportedCounter > MAX)) {
+                    || lastCounter > Report.MAX_INTEGER
+                    || (reportedCounter != null && reportedCounter > Report.MAX_INTEGER)) {
                 throw new IllegalArgumentException("version number or tag counter is out of range");
             }
         }

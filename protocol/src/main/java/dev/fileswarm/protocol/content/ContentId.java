@@ -22,7 +22,7 @@ public record ContentId(Digest root, ChunkLayout layout) implements Comparable<C
     /** What follows the root. */
     private static final Pattern LAYOUT = Pattern.compile("-(0|[1-9][0-9]{0,15})(?:-([cn])([1-9][0-9]{0,15}))?");
 
-    private static final String TREE_PREFIX = "tree-";
+    public static final String TREE_PREFIX = "tree-";
 
     public ContentId {
         if (layout.sizeBytes() == 0 && !root.equals(ROOT_OF_NOTHING)) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.rollout.Report;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -10,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A signed move of a tag to a version that exists. */
 record MoveTagRequest(
-        @NotNull @Min(1) @Max(PublishRequest.MAX_INTEGER) @Schema(description = "The version's number.")
+        @NotNull @Min(1) @Max(Report.MAX_INTEGER) @Schema(description = "The version's number.")
         Long number,
 
-        @NotNull @Min(1) @Max(PublishRequest.MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
+        @NotNull @Min(1) @Max(Report.MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
         Long counter,
 
         @Schema(description = "Optional signed fields: " + Attributes.RULE + ".") @Nullable

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.problem.ProblemException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A signed version and the signed move of a tag to it. */
 record PublishRequest(
-        @NotNull @Min(1) @Max(MAX_INTEGER) @Schema(description = "Above the sequence's lastNumber.")
+        @NotNull @Min(1) @Max(Report.MAX_INTEGER) @Schema(description = "Above the sequence's lastNumber.")
         Long number,
 
         @NotNull @Schema(description = "'tree-' and the content id of the index, in the standard layout.")
@@ -25,10 +26,10 @@ record PublishRequest(
         @NotNull @Schema(description = "The content id of the tree's body.")
         String body,
 
-        @NotNull @Min(0) @Max(MAX_INTEGER) @Schema(description = "The sum of the file sizes in bytes.")
+        @NotNull @Min(0) @Max(Report.MAX_INTEGER) @Schema(description = "The sum of the file sizes in bytes.")
         Long size,
 
-        @NotNull @Min(0) @Max(MAX_INTEGER) Long files,
+        @NotNull @Min(0) @Max(Report.MAX_INTEGER) Long files,
 
         @NotNull @Schema(description = "In UTC, with at most three decimals.", format = "date-time")
         String time,
@@ -43,9 +44,6 @@ record PublishRequest(
         String signature,
 
         @NotNull @Valid TagMoveRequest tag) {
-    /** The largest integer that JSON numbers represent exactly. */
-    static final long MAX_INTEGER = (1L << 53) - 1;
-
     static final int MAX_MESSAGE_LENGTH = 1_000;
     static final String SIGNATURE = "[A-Za-z0-9_-]{86}";
     static final String SIGNATURE_RULE = "must be 64 bytes in base64url without padding";
@@ -54,7 +52,7 @@ record PublishRequest(
             @NotNull @Pattern(regexp = Reference.Tag.PATTERN, message = Reference.Tag.RULE)
             String name,
 
-            @NotNull @Min(1) @Max(MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
+            @NotNull @Min(1) @Max(Report.MAX_INTEGER) @Schema(description = "Above the sequence's lastCounter.")
             Long counter,
 
             @Schema(description = "Optional signed fields, bounded like those of a version.") @Nullable

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.artifact;
 
+import dev.fileswarm.protocol.rollout.Report;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -15,5 +16,5 @@ record SuccessionLimit(
         @Schema(description = "Random, so that the entry's digest does not reveal a private name.")
         String salt,
 
-        @NotNull @Min(0) @Max(PublishRequest.MAX_INTEGER) Long lastNumber,
-        @NotNull @Min(0) @Max(PublishRequest.MAX_INTEGER) Long lastCounter) {}
+        @NotNull @Min(0) @Max(Report.MAX_INTEGER) Long lastNumber,
+        @NotNull @Min(0) @Max(Report.MAX_INTEGER) Long lastCounter) {}

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.problem.ProblemException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A signed list of writers, which replaces the artifact's list. */
 record WritersRequest(
-        @NotNull @Min(1) @Max(PublishRequest.MAX_INTEGER) @Schema(description = "Above the counter of the stored list.")
+        @NotNull @Min(1) @Max(Report.MAX_INTEGER) @Schema(description = "Above the counter of the stored list.")
         Long counter,
 
         @NotNull @Size(max = MAX_WRITERS) List<@NotNull @Valid WriterRequest> writers,
@@ -33,10 +34,10 @@ record WritersRequest(
             @NotNull @Pattern(regexp = KEY, message = KEY_RULE)
             String key,
 
-            @Min(0) @Max(PublishRequest.MAX_INTEGER) @Schema(description = Writer.LAST_NUMBER) @Nullable
+            @Min(0) @Max(Report.MAX_INTEGER) @Schema(description = Writer.LAST_NUMBER) @Nullable
             Long lastNumber,
 
-            @Min(0) @Max(PublishRequest.MAX_INTEGER) @Schema(description = Writer.LAST_COUNTER) @Nullable
+            @Min(0) @Max(Report.MAX_INTEGER) @Schema(description = Writer.LAST_COUNTER) @Nullable
             Long lastCounter) {
 
         Writer toWriter() {

@@ -4,6 +4,7 @@ import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestInvitation;
 import dev.fileswarm.tracker.TestPeer;
@@ -212,7 +213,7 @@ class SuccessionsTest {
 
     @Test
     void writers_wait_for_the_new_keys_list_whose_counter_starts_afresh() {
-        setWriter(ann, "model", PublishRequest.MAX_INTEGER, ben);
+        setWriter(ann, "model", Report.MAX_INTEGER, ben);
         replace();
 
         TestVersion second = TestVersion.of(next, "model", 2).by(ben);
@@ -228,7 +229,7 @@ class SuccessionsTest {
                 .withCounter(1_000_000_000_000_000L)
                 .publish()
                 .is(201);
-        announce(ann, PublishRequest.MAX_INTEGER);
+        announce(ann, Report.MAX_INTEGER);
         replace();
 
         TestVersion.of(next, "model", 1_000_000_009)

@@ -9,6 +9,7 @@ import static dev.fileswarm.protocol.rollout.MoveAttributes.PAUSE;
 import static dev.fileswarm.protocol.rollout.MoveAttributes.SOAK;
 import static dev.fileswarm.protocol.rollout.MoveAttributes.TOGETHER;
 
+import dev.fileswarm.protocol.name.Label;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record Strategy(
         @Nullable String canary, boolean together, @Nullable String batch, boolean pause, long soakSeconds) {
     private static final Pattern SIZE = Pattern.compile("[1-9][0-9]{0,5}|([1-9][0-9]?|100)%");
-    private static final Pattern GROUP = Pattern.compile("@[a-z0-9][a-z0-9._-]{0,31}");
+    private static final Pattern GROUP = Pattern.compile("@" + Label.FORM);
     private static final String RENEWED_BATCH = "renewed-batch";
     private static final List<String> KEYS = List.of(CANARY, CANARY_GROUP, TOGETHER, BATCH, PAUSE, SOAK);
 

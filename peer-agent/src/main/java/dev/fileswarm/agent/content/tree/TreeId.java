@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /** The name of a tree: {@code tree-} and the standard-layout content id of its index. */
 public record TreeId(ContentId index) {
-    public static final String PREFIX = "tree-";
+    public static final String PREFIX = ContentId.TREE_PREFIX;
 
     public TreeId {
         if (index.layout().kind() != ChunkLayout.Kind.STANDARD) {
