@@ -126,7 +126,10 @@ public enum ReleasedTracker {
         }
     }
 
-    /** Sets the clock back before any sweeper runs, so that the recorded tokens and messages have not expired. */
+    /**
+     * Stops the clock at the time of the recording, before any sweeper runs. No recorded token, message or lease then expires,
+     * however slow the machine is.
+     */
     static final class ClockAtRecording implements BeanPostProcessor, EnvironmentAware {
         static final String PROPERTY = "test.recorded-at";
 
@@ -139,7 +142,10 @@ public enum ReleasedTracker {
 
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
-            if (bean instanceof TestClock clock) clock.advance(Duration.between(clock.instant(), recordedAt));
+            if (bean instanceof TestClock clock) {
+                clock.stop();
+                clock.advance(Duration.between(clock.instant(), recordedAt));
+            }
             return bean;
         }
     }
