@@ -116,6 +116,11 @@ final class Fileswarm {
                 home, prefix, environment, limitSeconds, Boolean.getBoolean("fileswarm.processes"), onStart);
     }
 
+    /** Prints to stdout what a person would see. Always runs in this JVM. */
+    Fileswarm onTerminal() {
+        return new Fileswarm(home, prefix, environment, limitSeconds, false, onStart).with(Programs.TERMINAL, "1");
+    }
+
     /** For tests whose subject is the process: a kill, a signal, the launcher or the JVM's options. */
     Fileswarm asProcess() {
         return new Fileswarm(home, prefix, environment, limitSeconds, true, onStart);

@@ -21,6 +21,9 @@ import java.util.function.IntSupplier;
  * libraries that it ships with, and tests cannot reach its internals.
  */
 final class Programs {
+    /** A command that has this variable takes its stdout for a wide terminal. */
+    static final String TERMINAL = "FILESWARM_TEST_TERMINAL";
+
     private static final ClassLoader AGENT =
             load("peer-agent/target/fileswarm-agent.jar", "lib/agent/fileswarm-agent.jar");
     private static final ClassLoader TRACKER =
@@ -32,7 +35,7 @@ final class Programs {
 
     private Programs() {}
 
-    /** Runs a command of the agent without a terminal, and returns its exit status. */
+    /** Runs a command of the agent, and returns its exit status. */
     static int runAgent(
             List<String> arguments, Map<String, String> environment, InputStream in, PrintStream out, PrintStream err)
             throws ReflectiveOperationException {
@@ -43,7 +46,8 @@ final class Programs {
                 .invoke(null, in, err, false);
         Path userHome = Path.of(System.getProperty("user.home"));
         Path workingFolder = Path.of("").toAbsolutePath();
-        IntSupplier columns = () -> 80;
+        boolean isTerminal = environment.containsKey(TERMINAL);
+        IntSupplier columns = () -> isTerminal ? 1_000 : 80;
         Object surroundings = create(
                 agentType("process.Surroundings"),
                 out,
@@ -53,7 +57,7 @@ final class Programs {
                 environment,
                 userHome,
                 workingFolder,
-                false,
+                isTerminal,
                 false,
                 columns,
                 program);

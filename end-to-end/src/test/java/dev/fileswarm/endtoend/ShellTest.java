@@ -124,7 +124,7 @@ class ShellTest {
     @Order(4)
     void what_a_message_lacks_is_asked_for_and_a_question_is_shown_whole() {
         terminals.enter("ben", "message");
-        terminals.await("ben", "Peer name:");
+        terminals.await("ben", "Machine name:");
         terminals.enter("ben", "anna");
         terminals.await("ben", "Message:");
         terminals.enter("ben", "asked for");

@@ -58,13 +58,16 @@ class TutorialTest {
                     .with("HOME", userHome)
                     .through("bash", "-ec", command)
                     .run();
-        return fileswarm.run(WORD.matcher(command)
-                .results()
-                .skip(1)
-                .takeWhile(word -> !word.group().equals("#"))
-                .map(word ->
-                        word.group(1) != null ? word.group(1) : word.group().replace("~", userHome))
-                .toArray(String[]::new));
+        return fileswarm
+                .onTerminal()
+                .run(WORD.matcher(command)
+                        .results()
+                        .skip(1)
+                        .takeWhile(word -> !word.group().equals("#"))
+                        .map(word -> word.group(1) != null
+                                ? word.group(1)
+                                : word.group().replace("~", userHome))
+                        .toArray(String[]::new));
     }
 
     /** With the tracker's address, and with names that no other class registers there. */

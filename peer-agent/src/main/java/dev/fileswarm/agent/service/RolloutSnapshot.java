@@ -112,11 +112,6 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
         return subscribers.stream().sorted(BY_URGENCY).toList();
     }
 
-    /** Such as {@code anna/model:stable v7}. */
-    public String subject() {
-        return rollout.reference() + " v" + rollout.version();
-    }
-
     /** The tag as an argument of a command. */
     public String argument() {
         return ShellWord.of(rollout.reference());
@@ -134,10 +129,10 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
                 .collect(Collectors.joining(", "));
     }
 
-    public String liveSentence() {
+    public String liveSentence(String subject, String noun) {
         int live = in(Standing.LIVE).size();
-        return subject() + " is live on " + (live == subscribers.size() ? "" : live + " of ")
-                + Count.of(subscribers.size(), "subscriber");
+        return subject + " is live on " + (live == subscribers.size() ? "" : live + " of ")
+                + Count.of(subscribers.size(), noun);
     }
 
     /** The first few names, and how many more there are. */

@@ -112,6 +112,11 @@ public record Home(Path folder, Path shared) {
         return folder.resolve("history");
     }
 
+    /** The advice that {@code push} has given, and does not repeat. */
+    public Path adviceFile() {
+        return folder.resolve("advice");
+    }
+
     public Path storeFolder() {
         return folder.resolve("store");
     }

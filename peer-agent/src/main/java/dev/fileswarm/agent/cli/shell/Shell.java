@@ -182,7 +182,7 @@ public final class Shell {
     /** The command that sends the line as a message. Pressing Enter at every question sends nothing. */
     private Optional<String> askHowToSend() {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
-            String name = console.answer("Send it as a message? Peer name, or Enter for everyone: ")
+            String name = console.answer("Send it as a message? Machine name, or Enter for everyone: ")
                     .orElse(null);
             if (name == null) break;
             if (name.isEmpty())

@@ -72,4 +72,11 @@ public final class Times {
             return null;
         }
     }
+
+    /** Such as {@code 2.3 s}, or {@code 4:05} from a minute on. */
+    public static String elapsed(Duration time) {
+        return time.toMinutes() > 0
+                ? Sizes.time(time.toSeconds())
+                : String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+    }
 }

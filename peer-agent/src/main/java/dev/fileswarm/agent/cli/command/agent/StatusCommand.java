@@ -40,7 +40,7 @@ public final class StatusCommand extends Command {
                 + Sizes.of(status.uploadedBytes()) + output().wording(" uploaded", " given to others"));
         output().line("agent version " + Objects.requireNonNullElse(status.version(), "before 0.3.0"));
         if (Boolean.TRUE.equals(status.duplicateIdentity())) output().warn(DuplicateIdentity.warning(status.name()));
-        SubscriptionHealth.of(home()).warnings().forEach(output()::warn);
+        SubscriptionHealth.of(home()).warnings(output()).forEach(output()::warn);
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
         output().result(fields);

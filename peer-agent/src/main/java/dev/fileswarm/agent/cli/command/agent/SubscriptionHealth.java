@@ -5,6 +5,8 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.fleet.subscription.folder.AbandonedFolders;
@@ -46,11 +48,11 @@ record SubscriptionHealth(List<SubscriptionStatus> statuses) {
                 .toList();
     }
 
-    /** The obstacles, each in one line. */
-    List<Advice> warnings() {
+    /** The obstacles, each as one warning. */
+    List<Advice> warnings(Output output) {
         return statuses.stream()
                 .filter(SubscriptionHealth::isStuck)
-                .map(status -> Advice.of(headline(status) + ": ").and(reason(status)))
+                .map(status -> Advice.of(headline(status) + ": ").and(ReasonLines.excerpt(reason(status), output)))
                 .toList();
     }
 

@@ -53,7 +53,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
 
     @Override
     public Optional<Question> lacks() {
-        Question whom = new Question("Peer name:", "", true);
+        Question whom = new Question("Machine name:", "", true);
         Question said = new Question("Message:", "", true);
         Question lacking = switch (what.toLowerCase(Locale.ROOT)) {
             case "start", "stop" -> name == null ? whom : null;

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -30,7 +31,7 @@ final class AutomaticRollback implements RolloutWatch.FailureHandler {
 
     @Override
     public CommandFailure handle(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) throws InterruptedException {
-        CommandFailure failure = RolloutFailures.failed(snapshot, rollbackTarget);
+        CommandFailure failure = new RolloutFailures(invocation.output()).failed(snapshot, rollbackTarget);
         // A nightly push of unchanged files must not take back a version that has served for weeks.
         if (isRepeat && snapshot.rollout().released())
             return skipped(
@@ -52,10 +53,10 @@ final class AutomaticRollback implements RolloutWatch.FailureHandler {
     }
 
     private CommandFailure follow(CommandFailure failure, RolloutId back) throws InterruptedException {
-        invocation.output().warn(String.valueOf(failure.getMessage()));
-        invocation
-                .output()
-                .line("rolling back to " + back.reference() + " v" + back.version() + " (was v" + id.version() + ")");
+        Output output = invocation.output();
+        if (output.isJson()) output.warn(String.valueOf(failure.getMessage()));
+        output.line("rolling back to " + back.text().onStdout(output)
+                + output.wording(", because v" + id.version() + " has failed", " (was v" + id.version() + ")"));
         printEvent("started", back.version());
         try {
             RolloutWatch.await(invocation, back, goal.ofRollback());

@@ -210,9 +210,9 @@ public final class RolloutCommand extends Command {
     /** Adds what the table leaves out. A pipe's stdout has only the table. */
     private void advise(RolloutSnapshot snapshot) throws IOException {
         if (snapshot.rollout().failed()) {
-            CommandFailure failure = RolloutFailures.failed(
-                    snapshot, RolloutWatch.inThisProcess(invocation()).rollbackTarget(snapshot));
-            if (failure.why() != null && output().isForPerson()) output().line("why:   " + failure.why());
+            CommandFailure failure = new RolloutFailures(output())
+                    .failed(snapshot, RolloutWatch.inThisProcess(invocation()).rollbackTarget(snapshot));
+            if (failure.why() != null && output().isForPerson()) output().paragraph("why: ", failure.why());
             else if (failure.why() != null) output().note(failure.why());
             output().note(failure.whatToTry());
         }
@@ -238,13 +238,13 @@ public final class RolloutCommand extends Command {
         if (rollout.paused() || rollout.soakRemainingSeconds() != null || rollout.noEligibleCanary())
             resume("promoted", ask(owned, tracker -> tracker.rollouts().promote(owner, reference.name(), tag)), goal);
         else if (rollout.rolling() || rollout.released()) resume("no promotion is needed for", rollout, goal);
-        else throw RolloutFailures.notPaused(rollout);
+        else throw new RolloutFailures(output()).notPaused(rollout);
     }
 
     private void resume(String verb, Rollout rollout, Goal goal)
             throws IOException, AgentException, InterruptedException {
         agent(); // serves the version, if this machine has it
-        output().done(verb + " " + rollout.reference() + " v" + rollout.version());
+        output().done(verb + " " + RolloutId.of(rollout).text().onStdout(output()));
         if (!goal.waits())
             output().note(Advice.of("follow it: ").and(RolloutFailures.watchCommand(rollout.reference())));
         await(rollout, goal);

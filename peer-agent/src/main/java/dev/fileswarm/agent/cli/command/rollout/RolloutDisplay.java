@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.RolloutSnapshot;
@@ -83,9 +84,10 @@ final class RolloutDisplay {
         if (explained.add(sentence.text())) printer.accept(sentence);
     }
 
-    /** Replaces a terminal's redrawn table with one that stays. */
+    /** Replaces a terminal's redrawn table with one that stays, unless the command's result or the error of a halt says it all. */
     void finish(RolloutSnapshot snapshot) {
-        if (output.isForPerson()) print(snapshot, /* allRows= */ false);
+        if (output.isForPerson() && snapshot.rollout().halted()) return;
+        if (output.isForPerson() && !snapshot.totals().isEmpty()) print(snapshot, /* allRows= */ false);
         else printDetails(snapshot, /* allRows= */ false);
     }
 
@@ -142,8 +144,11 @@ final class RolloutDisplay {
     void showOtherTags(List<Rollout> others) {
         for (Rollout other : others) {
             String state = (other.halted() || other.paused() ? other.phase() : other.status()).toString();
-            Advice line = Advice.of(withTag(other) + " v" + other.version() + ": " + state + ", "
-                            + other.counts().live() + " of " + other.subscribers() + " live; see: ")
+            Advice line = Advice.of((output.isJson()
+                                    ? withTag(other) + " v" + other.version()
+                                    : RolloutId.of(other).text().forPerson())
+                            + ": " + state + ", " + other.counts().live() + " of " + other.subscribers()
+                            + " live; see: ")
                     .command("rollout status " + ShellWord.of(other.reference()));
             if (other.failed()) output.warn(line);
             else output.note(line);
@@ -176,9 +181,9 @@ final class RolloutDisplay {
         }
         boolean isSoaking = snapshot.rollout().soaking();
         String phase = isSoaking ? "soaking" : snapshot.rollout().phase().toString();
-        if (!phase.equals(printedSummary)) output.line(RolloutTable.headline(snapshot));
+        if (!phase.equals(printedSummary)) output.line(RolloutTable.headline(snapshot, VersionText::forScript));
         printedSummary = phase;
-        if (isSoaking) output.logProgress(RolloutTable.headline(snapshot));
+        if (isSoaking) output.logProgress(RolloutTable.headline(snapshot, VersionText::forPerson));
         else logSlowest(snapshot);
     }
 

@@ -4,7 +4,9 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.ReasonLines;
+import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -16,16 +18,19 @@ import dev.fileswarm.agent.service.WatchResult;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.Subscriber;
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.Health;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The ways in which a wait for a rollout fails. Each has exit status 1. */
+/** The ways in which a wait for a rollout fails. Each has exit status 1. JSON errors keep the wording of earlier releases. */
 final class RolloutFailures {
     static final Advice UNCHECKED_SOAK = Advice.of(
             "no canary has a check or a server, so the soak cannot notice a crash; add --check or --run to subscribe or attach");
@@ -34,9 +39,13 @@ final class RolloutFailures {
     private static final String SUPERSEDED = ErrorCode.ROLLOUT_SUPERSEDED.text();
     private static final int MAX_REASONS = 3;
 
-    private RolloutFailures() {}
+    private final Output output;
 
-    static void requireReached(WatchResult result, RolloutId id, Goal goal, RolloutWatch.FailureHandler onFailure)
+    RolloutFailures(Output output) {
+        this.output = output;
+    }
+
+    void requireReached(WatchResult result, RolloutId id, Goal goal, RolloutWatch.FailureHandler onFailure)
             throws InterruptedException {
         switch (result) {
             case WatchResult.Reached _ -> {}
@@ -51,7 +60,7 @@ final class RolloutFailures {
         }
     }
 
-    static CommandFailure failed(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) {
+    CommandFailure failed(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) {
         List<Subscriber> failed = snapshot.failures();
         Rollout rollout = snapshot.rollout();
         String verb = snapshot.in(Standing.FAILED).isEmpty() ? "is unhealthy" : "failed";
@@ -60,21 +69,55 @@ final class RolloutFailures {
                 ? Advice.NONE
                 : Advice.of("; or go back to v" + rollbackTarget + ": ").command("rollback " + snapshot.argument());
         String message = failed.isEmpty()
-                ? "the rollout of " + snapshot.subject() + (rollout.halted() ? " is halted" : " failed")
-                : "the rollout of " + snapshot.subject() + outcome + failed.size() + " of "
-                        + Count.of(snapshot.subscribers().size(), "subscriber");
+                ? "the rollout of " + subject(snapshot.rollout()) + (rollout.halted() ? " is halted" : " failed")
+                : "the rollout of " + subject(snapshot.rollout()) + outcome + failed.size() + " of "
+                        + Count.of(snapshot.subscribers().size(), noun());
 
         return CommandFailure.failed(
                 rollout.halted() ? "rollout-halted" : "rollout-failed",
                 message,
                 failed.isEmpty() ? pastCause(snapshot) : reasons(failed),
-                Advice.of("fix the cause, then: ")
-                        .command("rollout retry " + snapshot.argument())
-                        .and(rollBack));
+                remedy(snapshot).and(rollBack));
+    }
+
+    /** The same, for a command that does not roll back. It also says which version the machines are left with. */
+    CommandFailure failedWithoutRollback(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) {
+        CommandFailure failure = failed(snapshot, rollbackTarget);
+        if (output.isJson()) return failure;
+        Map<Long, Integer> counts = new TreeMap<>();
+        for (Subscriber one : snapshot.subscribers()) {
+            if (one.liveVersion() != null) counts.merge(one.liveVersion(), 1, Integer::sum);
+        }
+        StringJoiner versions = new StringJoiner(", ", "; ", "").setEmptyValue("");
+        counts.forEach((version, count) ->
+                versions.add(Count.of(count, "machine") + (count == 1 ? " is" : " are") + " on v" + version));
+        return CommandFailure.failed(
+                failure.code(), failure.getMessage() + versions, failure.why(), failure.whatToTry());
+    }
+
+    /** Only a halt or a failed update needs a retry. */
+    private Advice remedy(RolloutSnapshot snapshot) {
+        List<Subscriber> failed = snapshot.failures();
+        boolean recovers = !snapshot.rollout().halted()
+                && !failed.isEmpty()
+                && failed.stream()
+                        .allMatch(one -> awaitsServer(one, snapshot.rollout().version()));
+        return recovers && !output.isJson()
+                ? Advice.of("fix the cause; a machine is live again as soon as its server answers")
+                : Advice.of("fix the cause, then: ").command("rollout retry " + snapshot.argument());
+    }
+
+    /** A machine whose server has never answered reports its health's reason as that of its failure. */
+    private static boolean awaitsServer(Subscriber one, long version) {
+        Health health = one.health();
+        return health != null
+                && health.version() == version
+                && health.is(Health.Status.UNHEALTHY)
+                && (Standing.of(one) != Standing.FAILED || Objects.equals(one.reason(), health.reason()));
     }
 
     /** Explains a halt whose machines have since left or recovered. */
-    private static @Nullable String pastCause(RolloutSnapshot snapshot) {
+    private @Nullable String pastCause(RolloutSnapshot snapshot) {
         if (snapshot.rollout().lost() > 0)
             return snapshot.lossSentence() + "; the version may be the cause, as when it needs too much memory";
         List<Subscriber> recovered = snapshot.in(Standing.LIVE).stream()
@@ -83,22 +126,22 @@ final class RolloutFailures {
         return recovered.isEmpty() ? null : reasons(recovered);
     }
 
-    private static CommandFailure stalled(RolloutSnapshot snapshot, SourceProblem problem) {
+    private CommandFailure stalled(RolloutSnapshot snapshot, SourceProblem problem) {
         List<Subscriber> waiting = snapshot.in(Standing.WAITING);
         return CommandFailure.failed(
                 problem.code(),
-                "the rollout of " + snapshot.subject() + " is stalled"
+                "the rollout of " + subject(snapshot.rollout()) + " is stalled"
                         + (waiting.isEmpty() ? "" : " on " + RolloutSnapshot.names(waiting)),
                 problem.why(),
                 problem.advice());
     }
 
     /** The subscribers in {@code missing} are not live, though they have to be. */
-    private static CommandFailure timedOut(RolloutSnapshot snapshot, List<Subscriber> missing, WaitLimit timeout) {
+    private CommandFailure timedOut(RolloutSnapshot snapshot, List<Subscriber> missing, WaitLimit timeout) {
         if (snapshot.subscribers().isEmpty()) {
             return CommandFailure.failed(
                     TIMED_OUT,
-                    after(timeout) + snapshot.subject() + " is live nowhere",
+                    after(timeout) + subject(snapshot.rollout()) + " is live nowhere",
                     "nobody subscribes to it",
                     Advice.of("on each machine: ")
                             .and(snapshot.subscribeCommand())
@@ -112,9 +155,12 @@ final class RolloutFailures {
         List<Subscriber> explained = late.subscribers().stream()
                 .filter(one -> one.online() && one.explanation() != null)
                 .toList();
-        if (!explained.isEmpty()) why += "\n    " + reasons(explained);
+        if (!explained.isEmpty()) why += lineBreak() + reasons(explained);
         return CommandFailure.failed(
-                TIMED_OUT, after(timeout) + snapshot.liveSentence(), why.isEmpty() ? null : why, nextStep(snapshot));
+                TIMED_OUT,
+                after(timeout) + snapshot.liveSentence(subject(snapshot.rollout()), noun()),
+                why.isEmpty() ? null : why,
+                nextStep(snapshot));
     }
 
     private static Advice nextStep(RolloutSnapshot snapshot) {
@@ -170,18 +216,19 @@ final class RolloutFailures {
                         .command("versions " + ShellWord.of(id.owner() + "/" + id.name())));
     }
 
-    private static CommandFailure tooFewCopies(Reference version, int copies, Goal goal) {
+    private CommandFailure tooFewCopies(Reference version, int copies, Goal goal) {
         return CommandFailure.failed(
                 TIMED_OUT,
-                after(goal.timeout()) + version + " is on " + copies + " of " + Count.of(goal.copies(), "other peer"),
+                after(goal.timeout()) + version + " is on " + copies + " of "
+                        + Count.of(goal.copies(), output.isJson() ? "other peer" : "other machine"),
                 null,
                 "keep this machine running until a subscriber or a download has the version");
     }
 
-    private static CommandFailure superseded(long version, Rollout newer) {
+    private CommandFailure superseded(long version, Rollout newer) {
         return CommandFailure.failed(
                 SUPERSEDED,
-                "the rollout of " + newer.reference() + " v" + version + " was superseded",
+                "the rollout of " + new VersionText(newer.reference(), version).onStderr(output) + " was superseded",
                 "the tag has moved again, to v" + newer.version(),
                 Advice.of("follow the new rollout: ").and(watchCommand(newer.reference())));
     }
@@ -190,14 +237,14 @@ final class RolloutFailures {
         return CommandFailure.failed(SUPERSEDED, reference + " was removed during the rollout", null, Advice.NONE);
     }
 
-    static CommandFailure notPaused(Rollout rollout) {
+    CommandFailure notPaused(Rollout rollout) {
         Advice status = Advice.ofCommand("rollout status " + ShellWord.of(rollout.reference()));
         String why = rollout.pause() || rollout.soakSeconds() != null
                 ? "its canaries are not live yet"
                 : "it was started without --pause or --soak";
         return CommandFailure.failed(
                 "rollout-not-paused",
-                "the rollout of " + rollout.reference() + " v" + rollout.version() + " is not paused",
+                "the rollout of " + subject(rollout) + " is not paused",
                 rollout.halted() ? "a failure has halted it" : why,
                 rollout.pause() && !rollout.halted()
                         ? Advice.of("wait for them: ").and(status).and(" --wait --require canaries")
@@ -218,22 +265,33 @@ final class RolloutFailures {
     }
 
     /** The first few distinct reasons, each after the subscribers that gave it. */
-    private static String reasons(List<Subscriber> failed) {
+    private String reasons(List<Subscriber> failed) {
         Map<String, List<Subscriber>> byReason = failed.stream()
                 .collect(Collectors.groupingBy(
-                        subscriber -> Objects.requireNonNullElse(subscriber.explanation(), "no reason given"),
+                        subscriber -> ReasonLines.excerpt(
+                                Objects.requireNonNullElse(subscriber.explanation(), "no reason given"), output),
                         LinkedHashMap::new,
                         Collectors.toList()));
         List<String> parts = new ArrayList<>();
         byReason.forEach((reason, subscribers) -> {
-            if (parts.size() < MAX_REASONS) parts.add(RolloutSnapshot.names(subscribers) + ": " + quoted(reason));
+            if (parts.size() < MAX_REASONS)
+                parts.add(RolloutSnapshot.names(subscribers) + ": "
+                        + (output.isJson() ? ReasonLines.ends(reason) : reason));
         });
         if (byReason.size() > MAX_REASONS) parts.add("and " + Count.of(byReason.size() - MAX_REASONS, "other reason"));
-        return String.join("\n    ", parts);
+        return String.join(lineBreak(), parts);
     }
 
-    /** Further lines are marked, so that none can pass for this program's. */
-    private static String quoted(String reason) {
-        return ReasonLines.ends(reason);
+    /** A terminal indents by itself. */
+    private String lineBreak() {
+        return output.wording("\n", "\n    ");
+    }
+
+    private String subject(Rollout rollout) {
+        return RolloutId.of(rollout).text().onStderr(output);
+    }
+
+    private String noun() {
+        return output.isJson() ? "subscriber" : "machine";
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.protocol.name.ArtifactName;
@@ -34,5 +35,9 @@ public record RolloutId(PeerName owner, ArtifactName name, Reference.Tag tag, lo
 
     public Advice watchCommand() {
         return RolloutFailures.watchCommand(reference());
+    }
+
+    VersionText text() {
+        return new VersionText(reference(), version);
     }
 }

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
+import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.tracker.Rollout;
@@ -127,7 +128,7 @@ final class RolloutLists {
     private static void noteHealth(
             Output output, Reference tag, long version, int unhealthy, @Nullable Long soakRemainingSeconds) {
         if (output.isJson()) return;
-        String subject = tag + " v" + version;
+        String subject = new VersionText(tag, version).forPerson();
         if (soakRemainingSeconds != null)
             output.note(subject + " has " + Sizes.time(soakRemainingSeconds) + " of its soak left");
         if (unhealthy > 0)

@@ -3,9 +3,11 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.TextWidth;
+import dev.fileswarm.agent.base.text.WordWrap;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.output.Style;
+import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
@@ -23,6 +25,7 @@ final class RolloutTable {
     /** With the totals and the titles, this fits a terminal of 24 lines. */
     static final int SCREEN_ROWS = 15;
 
+    private static final int CHECK_ROWS = 2;
     private static final String GAP = "  ";
 
     private record Column(String title, Function<Subscriber, String> cell) {}
@@ -35,7 +38,7 @@ final class RolloutTable {
             new Column("VERSION", subscriber -> subscriber.liveVersion() == null ? "" : "v" + subscriber.liveVersion());
 
     private static final List<Column> TERMINAL_COLUMNS = List.of(
-            PEER,
+            new Column("MACHINE", PEER.cell()),
             STATE,
             new Column(
                     "STEP",
@@ -64,9 +67,29 @@ final class RolloutTable {
                 .filter(column ->
                         shown.stream().anyMatch(row -> !column.cell().apply(row).isEmpty()))
                 .toList();
-        return lines(snapshot, shown, columns).stream()
+        return Stream.concat(
+                        lines(headline(snapshot, VersionText::forPerson), snapshot, shown, columns).stream(),
+                        awaitedCheck(shown, cells))
                 .map(line -> line.style().of(TextWidth.truncate(line.text(), cells)))
                 .toList();
+    }
+
+    /** What the first machine that waits for its server has heard from its check. A cell has no room for that. */
+    private static Stream<Style.Span> awaitedCheck(List<Subscriber> shown, int cells) {
+        for (Subscriber one : shown) {
+            String reason = one.explanation();
+            if (reason == null || Standing.of(one) != Standing.STAGED) continue;
+            List<String> log = ReasonLines.usefulLines(reason);
+            if (log.isEmpty() && !reason.contains(" check ")) continue;
+            return Stream.concat(
+                            WordWrap.lines(one.peer() + ": " + ReasonLines.cause(reason), cells).stream()
+                                    .limit(CHECK_ROWS),
+                            log.stream()
+                                    .skip(Math.max(0, log.size() - CHECK_ROWS))
+                                    .map(line -> "| " + line))
+                    .map(Style.FAINT::of);
+        }
+        return Stream.empty();
     }
 
     /** The lines for a program: all rows and columns, with a dash in each empty cell. */
@@ -74,11 +97,11 @@ final class RolloutTable {
         List<Column> columns = PIPE_COLUMNS.stream()
                 .map(column -> new Column(column.title(), column.cell().andThen(cell -> cell.isEmpty() ? "-" : cell)))
                 .toList();
-        return lines(snapshot, snapshot.byUrgency(), columns);
+        return lines(headline(snapshot, VersionText::forScript), snapshot, snapshot.byUrgency(), columns);
     }
 
-    /** Such as {@code anna/model v7: canaries first, 1 of 8 live}. */
-    static String headline(RolloutSnapshot snapshot) {
+    /** Such as {@code anna/model:v7: canaries first, 1 of 8 live}. */
+    static String headline(RolloutSnapshot snapshot, Function<VersionText, String> spelling) {
         Rollout rollout = snapshot.rollout();
         String phase = switch (rollout.phase()) {
             case STAGING -> "staging everywhere";
@@ -90,7 +113,7 @@ final class RolloutTable {
                 ? "no subscribers"
                 : snapshot.in(Standing.LIVE).size() + " of "
                         + snapshot.subscribers().size() + " live";
-        return snapshot.subject() + ": " + phase + ", " + live;
+        return spelling.apply(RolloutId.of(rollout).text()) + ": " + phase + ", " + live;
     }
 
     private static String canaryPhase(Rollout rollout) {
@@ -105,9 +128,10 @@ final class RolloutTable {
         return new Column(title, subscriber -> subscriber.activity().map(cell).orElse(""));
     }
 
-    private static List<Style.Span> lines(RolloutSnapshot snapshot, List<Subscriber> shown, List<Column> columns) {
+    private static List<Style.Span> lines(
+            String headline, RolloutSnapshot snapshot, List<Subscriber> shown, List<Column> columns) {
         List<Style.Span> lines = new ArrayList<>();
-        lines.add(Style.STRONG.of(Printable.of(headline(snapshot))));
+        lines.add(Style.STRONG.of(Printable.of(headline)));
         if (!snapshot.totals().isEmpty()) lines.add(Style.PLAIN.of(snapshot.totals()));
         if (shown.isEmpty()) return lines;
         List<Integer> widths =

@@ -42,6 +42,9 @@ final class RolloutWatch implements RolloutsService.WatchListener {
     /** The state that a terminal is redrawing. */
     private @Nullable RolloutSnapshot drawn;
 
+    /** The last line, which follows the waits for copies and archives. */
+    private @Nullable String conclusion;
+
     private int copies;
 
     /** Reacts to a rollout that has halted or failed, and returns the error that ends the command. */
@@ -65,7 +68,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
      */
     static Map<String, Object> await(Invocation invocation, RolloutId id, Goal goal)
             throws IOException, AgentException, InterruptedException {
-        return await(invocation, id, goal, RolloutFailures::failed);
+        return await(invocation, id, goal, new RolloutFailures(invocation.output())::failedWithoutRollback);
     }
 
     /** The same, with another reaction to a halt or failure. */
@@ -74,7 +77,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
         if (!goal.waits()) return Map.of();
         RolloutWatch watch = new RolloutWatch(invocation, id, goal);
         WatchResult result = watch.untilInterrupted();
-        RolloutFailures.requireReached(result, id, goal, onFailure);
+        new RolloutFailures(invocation.output()).requireReached(result, id, goal, onFailure);
         return watch.fields;
     }
 
@@ -105,6 +108,8 @@ final class RolloutWatch implements RolloutsService.WatchListener {
             return watch();
         } finally {
             finishTable();
+            if (conclusion != null && output.isForPerson()) output.done(conclusion);
+            else if (conclusion != null) output.note(conclusion);
         }
     }
 
@@ -154,7 +159,8 @@ final class RolloutWatch implements RolloutsService.WatchListener {
     @Override
     public void live(RolloutSnapshot snapshot) {
         finishTable();
-        output.done(snapshot.liveSentence());
+        if (!output.isForPerson()) output.done(snapshot.liveSentence(id.text().forScript(), "subscriber"));
+        conclusion = conclusionOf(snapshot);
         List<Subscriber> offline = snapshot.in(RolloutSnapshot.Standing.OFFLINE);
         if (!offline.isEmpty())
             output.warn("offline, and to be updated on their return: " + RolloutSnapshot.names(offline));
@@ -163,13 +169,24 @@ final class RolloutWatch implements RolloutsService.WatchListener {
         fields.put("rollout", RolloutJson.of(snapshot));
     }
 
+    /** A pipe has had its own sentence, so its stderr gets only the cost. */
+    private @Nullable String conclusionOf(RolloutSnapshot snapshot) {
+        String live = snapshot.liveSentence(id.text().forPerson(), "machine");
+        if (goal.pushStartNanos().isEmpty() || output.isJson()) return output.isForPerson() ? live : null;
+        Duration took =
+                Duration.ofNanos(System.nanoTime() - goal.pushStartNanos().getAsLong());
+        return output.wording(live, "live") + " " + PushCost.of(snapshot, took);
+    }
+
     @Override
     public void copies(int count) {
         if (count != copies) output.event("copies", Map.of("copies", count, "wanted", goal.copies()));
         copies = count;
         fields.put("copies", count);
-        if (count >= goal.copies()) output.done(id.versionReference() + " is on " + Count.of(count, "other peer"));
-        else output.progress("waiting for copies on other peers: " + count + " of " + goal.copies());
+        if (count >= goal.copies())
+            output.done(
+                    id.versionReference() + " is on " + Count.of(count, output.wording("other machine", "other peer")));
+        else output.progress("waiting for copies on other machines: " + count + " of " + goal.copies());
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -57,7 +58,8 @@ final class WaitOptions {
                 copies == null ? 0 : copies,
                 /* endsIfSuperseded= */ false,
                 /* needsSource= */ false,
-                timeout());
+                timeout(),
+                OptionalLong.empty());
     }
 
     /** The goal of a push whose agent ends with it: by default, that one other machine has the version. */
@@ -69,7 +71,8 @@ final class WaitOptions {
                 1,
                 /* endsIfSuperseded= */ true,
                 /* needsSource= */ false,
-                timeout());
+                timeout(),
+                OptionalLong.empty());
     }
 
     private WaitLimit timeout() {

@@ -18,11 +18,13 @@ import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.OfferReport;
 import dev.fileswarm.agent.service.OfferRequest;
+import dev.fileswarm.agent.service.PushReport;
 import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -117,7 +119,10 @@ public final class OfferCommand extends Command {
                         LinkPolicy.INSIDE_ONLY,
                         false,
                         false);
-                PushLines.printGetHint(output(), request, PushCommand.push(this, request, limits));
+                long startNanos = System.nanoTime();
+                PushReport report = PushCommand.push(this, request, limits);
+                PushLines.printResult(output(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
+                PushLines.printGetHint(output(), request, report);
                 continue;
             }
             if (isFolder) folders.explain(path);

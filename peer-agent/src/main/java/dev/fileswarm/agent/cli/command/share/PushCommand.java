@@ -23,6 +23,7 @@ import dev.fileswarm.agent.content.tree.scan.ListedEntry;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.PushReport;
@@ -30,6 +31,7 @@ import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.PushWarnings;
 import dev.fileswarm.agent.service.ShrinkGuard;
+import dev.fileswarm.agent.sharing.tree.share.SnapshotAdvice;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.SignedVersion;
@@ -40,11 +42,13 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -182,15 +186,18 @@ public final class PushCommand extends Command {
         limits.requireNoAgent(home());
         if (setsReaders)
             readers.apply(BackgroundAgent.runningOrStarted(invocation(), limits), request.name(), output());
+        long startNanos = System.nanoTime();
         PushReport report = pushMakingRoom(request);
-        // Subscribers need no get. A pipe keeps the line, because scripts rely on it.
-        if (!goal.live() || !output().isForPerson()) PushLines.printGetHint(output(), request, report);
         if (report.created()
                 && report.version().number() == 1
                 && !request.name().contains("/")) {
             new ArtifactLookup(invocation()).noteNamesakes(report.version());
         }
         if (report.created() && report.version().number() == 1) noteOwnerKey(report.version());
+        PushLines.printResult(output(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
+        // Subscribers need no get. A pipe keeps the line, because scripts rely on it.
+        if (!output().isForPerson() || (!goal.live() && PushAdvice.HOW_TO_GET.claim(invocation(), report.version())))
+            PushLines.printGetHint(output(), request, report);
         Map<String, Object> fields = PushLines.fields(request, report);
         fields.putAll(keep.prune(invocation(), report.version().artifact()));
         RolloutId rollout =
@@ -201,7 +208,8 @@ public final class PushCommand extends Command {
                         + "; no new rollout was started");
             if (!goal.waits()) output().note(Advice.of("follow the rollout: ").and(rollout.watchCommand()));
         }
-        fields.putAll(rolloutOptions.await(invocation(), rollout, goal, !report.moved()));
+        fields.putAll(rolloutOptions.await(
+                invocation(), rollout, report.moved() ? goal.ofPushAt(startNanos) : goal, !report.moved()));
         output().result(fields);
         return ExitStatus.OK;
     }
@@ -216,15 +224,24 @@ public final class PushCommand extends Command {
         }
     }
 
-    /** Pushes through an agent that keeps running, and reports to people. */
+    /** Pushes through an agent that keeps running, and prints its notes. */
     static PushReport push(Command command, PushRequest request, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
         Output output = command.output();
+        AgentReporter reporter = new AgentReporter(output);
+        AtomicReference<AgentEvent.@Nullable Note> recommendation = new AtomicReference<>();
         PushReport report = BackgroundAgent.runningOrStarted(command.invocation(), limits)
                 .trees()
-                .push(request, new AgentReporter(output));
+                .push(request, event -> {
+                    if (event instanceof AgentEvent.Note note
+                            && SnapshotAdvice.isRecommendation(note.text())
+                            && !output.isJson()) recommendation.set(note);
+                    else reporter.on(event);
+                });
         output.progress("");
-        PushLines.print(output, request, report);
+        AgentEvent.Note note = recommendation.get();
+        if (note != null && PushAdvice.USE_SNAPSHOT.claim(command.invocation(), report.version())) reporter.on(note);
+        PushLines.printNotes(command.invocation(), request, report);
         return report;
     }
 

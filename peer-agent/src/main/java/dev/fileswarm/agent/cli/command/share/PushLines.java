@@ -2,9 +2,11 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -13,6 +15,7 @@ import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.PushTarget;
 import dev.fileswarm.agent.service.TagChange;
 import dev.fileswarm.protocol.name.Reference;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,18 +28,15 @@ final class PushLines {
 
     private PushLines() {}
 
-    /** Prints the report for people. */
-    static void print(Output output, PushRequest request, PushReport report) {
+    /** Prints what was left out, how the version is served, and what else the user should know before the result. */
+    static void printNotes(Invocation invocation, PushRequest request, PushReport report) {
+        Output output = invocation.output();
         ArtifactVersion version = report.version();
-        ScanSummary summary = report.summary();
-        Reference.Tag tag = PushTarget.parse(request.name()).tag();
-        printLeftOut(output, summary);
-        if (!request.snapshot()) {
+        printLeftOut(output, report.summary());
+        if (!request.snapshot() && PushAdvice.SERVED_IN_PLACE.claim(invocation, version)) {
             output.note("served from " + report.servedFrom()
                     + "; editing it makes this version unavailable from here (--snapshot serves a copy)");
         }
-        output.line((report.created() ? "pushed " : "unchanged ") + version.reference() + "  " + totals(summary) + " ("
-                + Sizes.of(report.bytesRead()) + " read)");
         PushReport.Patch patch = report.patch();
         if (patch != null)
             output.note(String.format(
@@ -45,14 +45,24 @@ final class PushLines {
                     patch.base(),
                     Sizes.of(patch.size()),
                     100.0 * patch.size() / version.size()));
-        if (report.moved() && !(report.created() && tag.equals(Reference.Tag.LATEST)))
-            output.line("tagged " + version.reference() + " as " + tag);
         TagChange.warningAbout(report.superseded()).ifPresent(output::warn);
         if (!report.created()
                 && !request.message().isEmpty()
                 && !request.message().equals(version.message())) {
             output.note("the message was not recorded, because " + version.reference() + " already exists");
         }
+    }
+
+    /** Prints the version and its tag. */
+    static void printResult(Output output, PushRequest request, PushReport report, Duration took) {
+        ArtifactVersion version = report.version();
+        ScanSummary summary = report.summary();
+        Reference.Tag tag = PushTarget.parse(request.name()).tag();
+
+        output.line((report.created() ? "pushed " : "unchanged ") + version.reference() + "  " + totals(summary) + " ("
+                + Sizes.of(report.bytesRead()) + " read)" + output.wording(", took " + Times.elapsed(took), ""));
+        if (report.moved() && !(report.created() && tag.equals(Reference.Tag.LATEST)))
+            output.line("tagged " + version.reference() + " as " + tag);
     }
 
     /** Says how other machines download the version. */

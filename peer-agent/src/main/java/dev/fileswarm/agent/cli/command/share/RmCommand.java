@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Pushed and downloaded files stay where they are; snapshots are deleted. A number is never used again.",
-            "To stop serving an artifact without removing it, use withdraw.",
+            "To stop offering a file, or to stop serving an artifact without removing it, use withdraw.",
             "--keep spares versions that are tagged, live on a subscriber, being fetched, or the target of a rollback.",
             "",
             "Examples:",
@@ -59,6 +59,33 @@ public final class RmCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        try {
+            return remove();
+        } catch (AgentException e) {
+            if (e.kind() == AgentException.Kind.NOT_FOUND) requireNotOffered(CommandFailure.ofAgent(e));
+            throw e;
+        } catch (CommandFailure e) {
+            if (ArtifactLookup.tryParse(reference).isEmpty()) requireNotOffered(e);
+            throw e;
+        }
+    }
+
+    /** Rewords the failure if the argument is the name or path of a file that this machine offers. */
+    private void requireNotOffered(CommandFailure failure) throws IOException, AgentException, InterruptedException {
+        if (output().isJson()) return;
+        String path = surroundings().absoluteIfPath(reference);
+        if (ServedItem.all(home()).stream()
+                .anyMatch(item -> item.kind() == ServedItem.Kind.OFFERED
+                        && (item.name().equals(reference) || item.path().equals(path))))
+            throw new CommandFailure(
+                    failure.status(),
+                    failure.code(),
+                    reference + " is an offered file, and rm removes only artifacts",
+                    null,
+                    Advice.of("stop offering it: ").command("withdraw " + ShellWord.of(reference)));
+    }
+
+    private ExitStatus remove() throws IOException, AgentException, InterruptedException {
         Reference parsed = ArtifactLookup.parse(reference);
         if (keep != null) return removeOld(parsed, keep);
         if (dryRun) throw CommandFailure.usage("--dry-run needs --keep", "add --keep N");

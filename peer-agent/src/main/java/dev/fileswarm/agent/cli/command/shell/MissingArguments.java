@@ -64,14 +64,14 @@ final class MissingArguments {
             case "REF" -> "Artifact:";
             case "TAG" -> "Tag:";
             case "PATH" -> "Folder or file:";
-            case "NAME" -> argument.isOption() || command.equals("register") ? "Name:" : "Peer name:";
+            case "NAME" -> argument.isOption() || command.equals("register") ? "Name:" : "Machine name:";
             case "DIR" -> "Folder:";
             case "LINK" -> "Join link:";
             case "WORD" -> "Search for:";
             case "TEXT" -> "Message:";
             case "CHUNK", "N" -> "Chunks:";
             case "D" -> "Duration (such as 10m):";
-            case PrivateCommand.WORDS -> "Action (start, say, stop, list) or peer name:";
+            case PrivateCommand.WORDS -> "Action (start, say, stop, list) or machine name:";
             default -> label + " (" + String.join(" ", argument.description()) + "):";
         };
     }

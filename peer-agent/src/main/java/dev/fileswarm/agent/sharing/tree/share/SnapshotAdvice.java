@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /** Tells a publisher when to push with a snapshot, and when without. */
-final class SnapshotAdvice {
+public final class SnapshotAdvice {
     /** Other large files mostly keep whole pieces, which receivers reuse without a delta. */
     private static final List<String> WEIGHTS =
             List.of(".safetensors", ".gguf", ".pt", ".pth", ".ckpt", ".onnx", "model.bin");
@@ -25,6 +25,11 @@ final class SnapshotAdvice {
     private static final int SNAPSHOTS_PER_NOTE = 10;
 
     private SnapshotAdvice() {}
+
+    /** Whether a push's note recommends a snapshot. Every later push without one gets such a note too. */
+    public static boolean isRecommendation(String note) {
+        return note.contains(" with --snapshot");
+    }
 
     /** The advice for a push without a snapshot, given the previous push of the same path. */
     static Optional<String> of(TreeMetadata previous, TreeMetadata next) {

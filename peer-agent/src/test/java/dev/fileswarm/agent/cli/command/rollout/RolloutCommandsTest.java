@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -100,10 +101,7 @@ class RolloutCommandsTest {
     @Test
     void a_terminal_gets_no_get_hint_when_the_push_waits_for_subscribers() {
         rollouts.play(Step.of("released", "web live"));
-        CommandLineRunner terminal = new CommandLineRunner(folder)
-                .with("FILESWARM_HOME", anna.home().toString())
-                .with("FILESWARM_TRACKER", homes.tracker().url())
-                .onTerminal();
+        CommandLineRunner terminal = terminal();
 
         assertThat(ok(terminal, "push SOURCE NAME --wait").out())
                 .contains("is live on")
@@ -116,10 +114,7 @@ class RolloutCommandsTest {
     @Test
     void a_terminal_shows_the_step_of_a_subscriber_and_a_pipe_keeps_its_columns() {
         rollouts.play(Step.of("released", "web downloading copied 20"));
-        CommandLineRunner terminal = new CommandLineRunner(folder)
-                .with("FILESWARM_HOME", anna.home().toString())
-                .with("FILESWARM_TRACKER", homes.tracker().url())
-                .onTerminal();
+        CommandLineRunner terminal = terminal();
 
         assertThat(ok(terminal, "rollout status NAME").out()).containsPattern("downloading +copying +20% .*/s +0:40");
         assertThat(ok(anna, "rollout status NAME").out()).containsPattern("downloading +60% +112.0 MB/s +v1");
@@ -435,7 +430,7 @@ class RolloutCommandsTest {
         String err = run(anna, command).err();
 
         assertThat(err)
-                .contains("anna/NAME:stable v1: halted, 0 of 2 live; see: fileswarm rollout status anna/NAME:stable");
+                .contains("anna/NAME:v1 [stable]: halted, 0 of 2 live; see: fileswarm rollout status anna/NAME:stable");
         if (command.contains("status")) assertThat(err).contains("nobody subscribes to anna/NAME:latest");
     }
 
@@ -538,9 +533,9 @@ class RolloutCommandsTest {
                 .hasSize(19)
                 .allMatch(line -> TextWidth.of(line) < 80)
                 .startsWith(
-                        "anna/NAME v1: released, 400 of 500 live",
+                        "anna/NAME:v1: released, 400 of 500 live",
                         "1 failed, 96 downloading, 1 waiting, 1 offline, 1 staged",
-                        "PEER     STATE        PROGRESS  SPEED       LEFT  VERSION  REASON")
+                        "MACHINE  STATE        PROGRESS  SPEED       LEFT  VERSION  REASON")
                 .contains("web-400  downloading  60%       112.0 MB/s  0:01  v1")
                 .endsWith("and 485 more");
         assertThat(ran.out().lines().skip(3).findFirst().orElseThrow()).matches("z +failed +漢字.*…");
@@ -651,7 +646,7 @@ class RolloutCommandsTest {
                         "canary1: staged (canary) starting v1",
                         "v1 is live on 1 subscriber");
         assertThat(ran.err())
-                .contains("is unhealthy on 1 of 1 subscriber; rolled back to v1", "canary1: out of memory")
+                .contains("is unhealthy on 1 of 1 machine; rolled back to v1", "canary1: out of memory")
                 .doesNotContain("no canary has a check");
         assertThat(signed("latest")).isEqualTo(Map.of("rollback", "true", "batch", "1"));
     }
@@ -785,6 +780,95 @@ class RolloutCommandsTest {
         fails(get + ":new", "not-released");
         assertThat(ok(ben, get + ":v2").err()).contains("--released applies to tags");
         assertThat(folder.resolve(name).resolve("weights")).hasContent(name + " 2");
+    }
+
+    @Test
+    void a_push_ends_with_its_machines_time_and_bytes() {
+        rollouts.play(Step.of("released", "counted1 live", "counted2 live"));
+
+        assertThat(ok(terminal(), "push SOURCE NAME --wait").out())
+                .matches("pushed .*\nanna/NAME:v2 is live on 2 machines after [0-9.]+ s: 4 B sent, 14 B saved\n");
+        assertThat(ok(terminal(), "push SOURCE NAME --wait").out()).endsWith("is live on 2 machines\n");
+        assertThat(ok(anna, "push SOURCE NAME:beta --wait").err()).endsWith("4 B sent, 14 B saved\n");
+    }
+
+    @Test
+    void advice_appears_once_for_an_artifact_except_in_json() throws IOException {
+        StringBuilder printed = new StringBuilder();
+        byte[] weights = new byte[3 << 20];
+        for (int step = 0; step < 3; step++) {
+            new Random(step).nextBytes(weights);
+            Files.write(source.resolve("model.gguf"), weights);
+            Ran ran = ok(terminal(), "push SOURCE NAME");
+            printed.append(ran.out()).append(ran.err());
+        }
+
+        assertThat(printed)
+                .containsOnlyOnce("served from")
+                .containsOnlyOnce("with --snapshot")
+                .containsOnlyOnce("fileswarm get");
+        assertThat(ok(anna, "push SOURCE NAME --json").err()).contains("served from");
+        assertThat(ok(anna, "push SOURCE another").err()).contains("served from");
+    }
+
+    @Test
+    void a_failed_canary_is_told_once_with_the_useful_lines_of_its_log() {
+        String log = "\nloading".repeat(20) + "\nerror: bad tensor" + "\ncleaning up".repeat(9) + "\nexiting";
+        Step halted = Step.of(
+                "halted",
+                "canary1 failed the server exited with status 1: ..." + log,
+                "web staged the rollout is halted");
+        rollouts.play(halted);
+        ok(anna, "push SOURCE NAME --canary 1");
+        assertThat(ok(terminal(), "rollout status NAME").out())
+                .containsOnlyOnce("halted")
+                .contains("(canary) the server exited with status 1\n");
+        rollouts.play(halted, halted, Step.of("released", "canary1 live", "web live"));
+
+        Ran ran = run(terminal(), "rollout status NAME --wait --rollback-on-failure");
+
+        assertThat(ran.out().lines())
+                .containsExactly(
+                        "rolling back to anna/NAME:v1, because v2 has failed", "anna/NAME:v1 is live on 2 machines");
+        assertThat(ran.err()).doesNotContain("warning").endsWith("""
+                fileswarm: the rollout of anna/NAME:v2 is halted: it failed on 1 of 2 machines; rolled back to v1
+                  why: canary1: the server exited with status 1
+                       | error: bad tensor
+                       | exiting
+                  try: fix the cause, then publish again
+                """);
+    }
+
+    @Test
+    void a_machine_that_waits_for_its_server_shows_the_output_of_its_check() {
+        rollouts.play(
+                Step.of("released", "web staged waiting for the server to answer; the check got HTTP 503: loading"));
+
+        assertThat(ok(terminal(), "rollout status NAME").out()).endsWith("the check got HTTP 503\n| loading\n");
+        assertThat(run(anna, "push SOURCE NAME --wait --timeout 0").err()).contains("HTTP 503: loading");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "released, web live unhealthy v1 crash, false",
+        "halted, web live unhealthy v1 crash, true",
+        "released, web failed crash, true"
+    })
+    void a_retry_is_not_advised_for_a_machine_that_recovers_by_itself(String phase, String machine, boolean isAdvised) {
+        rollouts.play(Step.of(phase, machine));
+
+        String err = run(anna, "rollout status NAME --wait").err();
+
+        assertThat(err).contains(isAdvised ? "rollout retry" : "as soon as its server answers");
+        assertThat(err.contains("; 1 machine is on v1")).as(err).isEqualTo(machine.contains("live"));
+    }
+
+    private CommandLineRunner terminal() {
+        return new CommandLineRunner(folder)
+                .with("FILESWARM_HOME", anna.home().toString())
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .with("NO_COLOR", "1")
+                .onTerminal();
     }
 
     private Map<String, String> signed(String tag) {

@@ -62,6 +62,18 @@ class SharingCommandsTest {
     }
 
     @Test
+    void rm_of_an_offered_file_names_withdraw() throws IOException {
+        String path = file("old notes.txt", "old");
+        anna.run("offer", path, file("old.txt", "older"));
+
+        assertThat(anna.run("rm", "old.txt").status()).isEqualTo(3);
+        assertThat(anna.run("rm", "old.txt").err()).contains("fileswarm withdraw old.txt");
+        assertThat(anna.run("rm", path).err()).contains("fileswarm withdraw '" + path);
+        assertThat(anna.run("rm", "other.txt").err()).doesNotContain("withdraw");
+        assertThat(anna.run("withdraw", "old.txt", path).status()).isZero();
+    }
+
+    @Test
     void a_terminal_gets_a_summary_of_many_files_and_a_pipe_gets_all() throws IOException {
         for (int i = 10; i < 30; i++) file("f" + i, "" + i);
 
