@@ -33,6 +33,17 @@ public final class ProcessOutput extends PrintStream {
         this.file = file;
     }
 
+    /** A subclass of PrintStream otherwise writes the line's end separately, and a server's output could get in between. */
+    @Override
+    public void println(String line) {
+        print(line + System.lineSeparator());
+    }
+
+    @Override
+    public void println(Object line) {
+        println(String.valueOf(line));
+    }
+
     /** Writes to another stream from now on. */
     public synchronized void redirect(OutputStream target) {
         flush();
