@@ -45,13 +45,17 @@ spec:
             - /models/model
             - --link=/run/model/current
             - --run=python3 /app/server.py current
-            - --check=http://127.0.0.1:8000/
+            - --startup-check=http://127.0.0.1:8000/health # has it loaded?
+            - --check=http://127.0.0.1:8000/ # does it answer correctly?
             - --ready-port=7382
           # The only probe: a liveness or start-up probe would kill the container while it waits for a version or loads one.
           readinessProbe: # must fail well within --drain, which is 5 s
             httpGet: {port: 7382, path: /ready}
             periodSeconds: 1
             failureThreshold: 2
+          lifecycle: # a deleted pod keeps serving until its Service has stopped sending it requests
+            preStop:
+              exec: {command: [sleep, "5"]}
           resources: # the server's, plus 128Mi
             requests: {cpu: 100m, memory: 128Mi}
             limits: {memory: 256Mi}
@@ -61,7 +65,7 @@ spec:
             - {name: models, mountPath: /models, readOnly: true}
             - {name: link, mountPath: /run/model}
           securityContext: *restricted
-      terminationGracePeriodSeconds: 30 # more than --stop-timeout, which is 20 s
+      terminationGracePeriodSeconds: 35 # more than preStop plus --stop-timeout, which is 20 s
       volumes:
         - name: program
           emptyDir: {}

@@ -47,10 +47,14 @@ spec:
           readinessProbe:
             httpGet: {port: 8000}
             periodSeconds: 2
+          lifecycle: # a deleted pod keeps serving until its Service has stopped sending it requests
+            preStop:
+              exec: {command: [sleep, "5"]}
           volumeMounts:
             - {name: app, mountPath: /app}
             - {name: models, mountPath: /models, readOnly: true}
           securityContext: *restricted
+      terminationGracePeriodSeconds: 35 # more than preStop plus the longest request
       volumes:
         - name: app
           configMap: {name: example-server}

@@ -6,7 +6,7 @@ metadata:
 data:
   server.py: |
     """Serves the config.json of the model in the given folder. Imitates SGLang's route for loading another."""
-    import json, pathlib, signal, sys
+    import json, pathlib, signal, sys, threading
     from http.server import BaseHTTPRequestHandler, HTTPServer
 
     def load(folder):
@@ -32,5 +32,7 @@ data:
             else:
                 self.do_GET()
 
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit())
-    HTTPServer(("", 8000), Handler).serve_forever()
+    server = HTTPServer(("", 8000), Handler)
+    # Finishes the open request before it exits.
+    signal.signal(signal.SIGTERM, lambda *_: threading.Thread(target=server.shutdown).start())
+    server.serve_forever()

@@ -44,13 +44,17 @@ spec:
             - team/model
             - --into=/models/model
             - --run=python3 /app/server.py current
-            - --check=http://127.0.0.1:8000/
+            - --startup-check=http://127.0.0.1:8000/health # has it loaded?
+            - --check=http://127.0.0.1:8000/ # does it answer correctly?
             - --ready-port=7382
           # The only probe: a liveness or start-up probe would kill the container while it waits for a version or loads one.
           readinessProbe: # must fail well within --drain, which is 5 s
             httpGet: {port: 7382, path: /ready}
             periodSeconds: 1
             failureThreshold: 2
+          lifecycle: # a deleted pod keeps serving until its Service has stopped sending it requests
+            preStop:
+              exec: {command: [sleep, "5"]}
           envFrom:
             - configMapRef: {name: fileswarm-join}
           env:
@@ -68,7 +72,7 @@ spec:
             - {name: join, mountPath: /etc/fileswarm/join, readOnly: true}
             - {name: home, mountPath: /var/lib/fileswarm-home}
           securityContext: *restricted
-      terminationGracePeriodSeconds: 30 # more than --stop-timeout, which is 20 s
+      terminationGracePeriodSeconds: 35 # more than preStop plus --stop-timeout, which is 20 s
       volumes:
         - name: program
           emptyDir: {}

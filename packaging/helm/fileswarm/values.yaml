@@ -73,7 +73,8 @@ tracker:
 agent:
   enabled: true
   # "folder" is a name in the applications' claim. The other keys are those of [[subscription]] in config.toml, such as keep.
-  # An artifact with a version, such as team/model:v7, pins the nodes to it. A check belongs to the pods: "attach --check".
+  # An artifact with a version, such as team/model:v7, pins the nodes to it.
+  # Checks belong to the pods: "attach --check" and "attach --startup-check".
   subscriptions:
     - artifact: team/model
       folder: model

@@ -7,6 +7,7 @@ worker, and the supervisor if there are many.
 import json
 import os
 import runpy
+import signal
 import sys
 import threading
 import time
@@ -18,6 +19,7 @@ def exhaust_memory(workers: int) -> None:
         time.sleep(0.1)
     for _ in range(workers - 1):
         if os.fork() == 0:
+            signal.signal(signal.SIGTERM, signal.SIG_DFL)
             break
     _held = b"x" * (2**30 // workers)
     threading.Event().wait()

@@ -13,6 +13,7 @@ from cluster import TIMEOUT_SECONDS, Failure, Json, Namespace, expect, manifest,
 
 CHART = Path(__file__).resolve().parents[1] / "fileswarm"
 EXAMPLES = CHART.parent / "examples"
+POD_EXAMPLES = sorted(file.stem for file in EXAMPLES.iterdir() if file.stem != "server")
 HOST_FOLDER = "/var/lib/fileswarm-test"
 PUBLISHER = "deployment/fileswarm-publisher"
 TRACKER = "deployment/fileswarm-tracker"

@@ -19,7 +19,7 @@ from pathlib import Path
 from cluster import Failure, Json, container_statuses, expect, manifest, wait_for
 from installation import AGENTS, TRACKER, WAIT, Installation, rows
 from lifecycle import abandoned, afresh, from_release, lost_volume, new_namespace, reinstall, reserve
-from serving import out_of_memory, rebuilt, restart, server_pid, supervisor, survive
+from serving import deletion, out_of_memory, rebuilt, restart, server_pid, supervisor, survive
 
 Step = Callable[[Installation], None]
 
@@ -218,6 +218,7 @@ OPTIONAL_STEPS: list[Step] = [
     rebuilt,
     released,
     in_pod,
+    deletion,
     reserve,
     reinstall,
     lost_volume,

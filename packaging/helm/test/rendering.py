@@ -15,7 +15,7 @@ import tomllib
 import yaml  # type: ignore[import-untyped]
 from cluster import Failure, Json, run
 from fake_api import listening, serving
-from installation import CHART, EXAMPLES, guide_block
+from installation import CHART, EXAMPLES, POD_EXAMPLES, guide_block
 
 EVERYTHING: dict[str, Json] = {
     "agent": {"zones": ["a", "b"]},
@@ -179,7 +179,7 @@ class RenderingTest(unittest.TestCase):
         self.assertIs(Rendered(gateway={"enabled": True, "released": True}).config("gateway")["gateway-released"], True)
 
     def test_checks_and_servers_are_referred_to_attach(self) -> None:
-        for key in "check", "check-timeout", "run":
+        for key in "check", "startup-check", "check-timeout", "run":
             with self.subTest(key), self.assertRaisesRegex(Failure, f'use "attach --{key}" in those pods'):
                 Rendered(agent={"subscriptions": [{"artifact": "a/b", "folder": "b", key: "x"}]})
 
@@ -244,10 +244,19 @@ class RenderingTest(unittest.TestCase):
             safe = pod["metadata"]["annotations"]["cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes"]
             return {each["name"] for each in pod["spec"]["volumes"] if "emptyDir" in each} - set(safe.split(","))
 
-        examples = [yaml.safe_load(file.read_text()) for file in EXAMPLES.iterdir() if file.stem != "server"]
+        examples = [yaml.safe_load((EXAMPLES / f"{name}.yaml").read_text()) for name in POD_EXAMPLES]
         for deployment in self.chart.all("Deployment") + examples:
             self.assertEqual(blocking(deployment), set(), deployment["metadata"]["name"])
         self.assertEqual(blocking(Rendered().one("publisher", "Deployment")), {"data"})
+
+    def test_a_deleted_example_keeps_serving_and_then_has_time_to_stop(self) -> None:
+        stop_timeout_seconds = 20
+        for name in POD_EXAMPLES:
+            with self.subTest(name):
+                pod = yaml.safe_load((EXAMPLES / f"{name}.yaml").read_text())["spec"]["template"]["spec"]
+                program, seconds = pod["containers"][0]["lifecycle"]["preStop"]["exec"]["command"]
+                self.assertEqual(program, "sleep")
+                self.assertGreater(pod["terminationGracePeriodSeconds"], int(seconds) + stop_timeout_seconds)
 
     def test_bad_values_are_refused(self) -> None:
         cases: dict[str, Json] = {

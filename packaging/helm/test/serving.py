@@ -1,11 +1,12 @@
-"""The steps of on_cluster.py for pods whose command is "attach --run"."""
+"""The steps of on_cluster.py for serving pods, most of which have the command "attach --run"."""
 
 import re
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from cluster import Json, expect, wait_for
-from installation import AGENTS, PUSH, WAIT, Installation, rows
+from installation import AGENTS, POD_EXAMPLES, PUSH, WAIT, Installation, rows
 
 MAX_SUPERVISOR_MIB = 100
 MEASURED_SECONDS = 60
@@ -97,6 +98,32 @@ def survive(test: Installation) -> None:
     expect(state(), before, "the servers after the upgrade")
     test.fileswarm("rollout", "promote", "team/model", *WAIT, "--require=all")
     test.expect_serving(test.version, *pods)
+
+
+def deletion(test: Installation) -> None:
+    """A client of a Service loses no request while a pod of each example is deleted"""
+    client, stop_file = test.create_pod("client", test.nodes[0]), "/run/model/stop"
+    remaining = test.create_pod("remaining", test.nodes[0])
+    deleted = [test.create_pod(f"deleted-{name}", test.nodes[1], test.example(name)) for name in POD_EXAMPLES]
+    test.apps.await_ready()
+    test.apps.kubectl("label", "pods", remaining, *deleted, "app=served")
+    test.apps.kubectl("expose", "pod", remaining, "--name=served", "--port=8000", "--selector=app=served")
+    address = test.apps.get("service", "served")["spec"]["clusterIP"]
+    script = Path(__file__).with_name("steady_client.py").read_text()
+
+    def has_served(pod: str) -> bool:
+        return "GET /steady" in test.apps.kubectl("logs", pod, "--container=server")
+
+    with ThreadPoolExecutor() as background:
+        failures = background.submit(test.apps.exec, client, "python3", "-c", script, address, stop_file)
+        try:
+            wait_for("a request at every pod", lambda: failures.done() or all(map(has_served, [remaining, *deleted])))
+            for pod in deleted:
+                test.apps.kubectl("delete", "pod", pod)
+        finally:
+            test.apps.exec(client, "touch", stop_file)
+    expect(failures.result(), "", "the failed requests")
+    test.apps.kubectl("delete", "service", "served")
 
 
 def supervisor(test: Installation) -> None:

@@ -42,7 +42,7 @@
     {{- fail (printf "two of agent.subscriptions have the folder %q: give each its own" .folder) }}
   {{- end }}
   {{- $folders = append $folders .folder }}
-  {{- range $key, $_ := pick . "check" "check-timeout" "run" }}
+  {{- range $key, $_ := pick . "check" "startup-check" "check-timeout" "run" }}
     {{- $problem := printf "agent.subscriptions has %q, but the servers run in your pods, not beside a node's agent" $key }}
     {{- fail (printf "%s: use \"attach --%s\" in those pods, as packaging/helm/examples/attach.yaml shows" $problem $key) }}
   {{- end }}
