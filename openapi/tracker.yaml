@@ -6487,7 +6487,7 @@ paths:
         | `message` | a Message, which stays in your inbox until you acknowledge it |
         | `introduction` | `{from: Peer, credential, credentialExpiresAt}`: a peer requests a private link |
         | `dial-back` | a Peer that needs you and may be unable to connect; connect to it (topic `introductions`) |
-        | `assignment` | an Assignment: a tag that you subscribe to has moved, or its phase, attempt or canaries changed |
+        | `assignment` | an Assignment: a tag that you subscribe to has moved, its phase, attempt or canaries changed, or the time of your soak is up |
         | `rollout` | a Rollout of an artifact in `watch`: at the start, and when its phase or a subscriber's state changes |
         | `archives` | `{owner, name}`: an archive of an artifact in `watch` has reported a change |
         | `readers` | `{artifact}`: the readers of a private artifact that you read have changed; renew its grant |
@@ -11668,9 +11668,9 @@ paths:
   /api/v1/rollouts/{owner}/{name}/{tag}/retry:
     post:
       description: "For the owner, writers and operators. Starts the next attempt:\
-        \ failed subscribers try again, and a halted rollout returns to the phase\
-        \ in which it halted. Offline subscribers lose their places, and a soak starts\
-        \ again."
+        \ failed subscribers try again, agents restart their unhealthy servers, and\
+        \ a halted rollout returns to the phase in which it halted. Offline subscribers\
+        \ lose their places, and a soak starts again."
       operationId: retryRollout
       parameters:
       - example: ann

@@ -166,9 +166,14 @@ public record Report(
 
     /** Whether its server is unhealthy on a version whose switch has ended. Until then, the switch's own verdict counts. */
     public boolean isUnhealthyOn(long version) {
+        return hasServerOn(version) && isUnhealthy();
+    }
+
+    /** Whether its health is about this version, and its switch to that has ended. */
+    public boolean hasServerOn(long version) {
         boolean hasSwitched =
                 state == State.LIVE || (Boolean.TRUE.equals(confirmed) && Objects.equals(liveVersion, version));
-        return hasSwitched && health != null && health.version() == version && isUnhealthy();
+        return hasSwitched && health != null && health.version() == version;
     }
 
     /** Whether its server answers, as far as it knows. */

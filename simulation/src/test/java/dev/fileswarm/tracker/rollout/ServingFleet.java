@@ -261,6 +261,7 @@ final class ServingFleet {
         Report report = agent.lastReport();
         return agent.online
                 && report.counter() == tracker.counter()
+                && report.attempt() == tracker.state().attempt()
                 && report.state() == State.LIVE
                 && report.isUnhealthy();
     }

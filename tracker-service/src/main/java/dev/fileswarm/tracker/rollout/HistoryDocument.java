@@ -41,7 +41,7 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
                 document.startedAt(), document.phase(), rollout.subscribers().size()));
         // A publisher signs `previous` before its move, so the outcome must already be what superseding the version
         // would make it.
-        RecordedMove.Census census = RecordedMove.Census.of(rollout.reports(), move.number());
+        RecordedMove.Census census = known.census().updated(rollout.reports(), move.number());
         for (int i = 0; i < all.size() && all.get(i).move().number() == move.number(); i++)
             all.set(i, all.get(i).with(census));
         return new HistoryDocument(

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * @param blocked whether it waits for something outside the rollout, such as a source or its disk
  * @param runsThirdVersion whether it runs a version other than the move's and its {@code previous}
  * @param lacksConsumer whether it is attachable, and no program is attached
- * @param seenAt its last heartbeat
+ * @param seenAt its last heartbeat or stored report
  */
 record Participant(
         String name,
@@ -38,6 +38,8 @@ record Participant(
         /** It is healthy, or has neither a check nor a server. */
         WELL,
         STARTING,
+        /** It has switched to the version, and its server has neither answered nor failed since a retry. */
+        RESTARTING,
         /** It is unhealthy, but this attempt is not to blame, since the subscriber has not finished a switch to the version or was left out by a retry. */
         FORMER_TROUBLE,
         /** It is unhealthy on the rollout's version. */
@@ -77,6 +79,14 @@ record Participant(
     /** Whether it has switched, and its server answers. */
     boolean isLive() {
         return is(State.LIVE) && condition == Condition.WELL;
+    }
+
+    boolean isStarting() {
+        return condition == Condition.STARTING || isRestarting();
+    }
+
+    boolean isRestarting() {
+        return condition == Condition.RESTARTING;
     }
 
     boolean isUnhealthyOnVersion() {

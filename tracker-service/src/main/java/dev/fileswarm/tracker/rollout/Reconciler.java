@@ -23,6 +23,7 @@ class Reconciler {
     private final TagLookup tags;
     private final Subscribers subscribers;
     private final Backlog backlog;
+    private final SoakTimer soakTimer;
     private final RolloutMetrics metrics;
     private final ApplicationEventPublisher events;
     private final OutageGrace grace;
@@ -33,6 +34,7 @@ class Reconciler {
             TagLookup tags,
             Subscribers subscribers,
             Backlog backlog,
+            SoakTimer soakTimer,
             RolloutMetrics metrics,
             ApplicationEventPublisher events,
             OutageGrace grace,
@@ -41,6 +43,7 @@ class Reconciler {
         this.tags = tags;
         this.subscribers = subscribers;
         this.backlog = backlog;
+        this.soakTimer = soakTimer;
         this.metrics = metrics;
         this.events = events;
         this.grace = grace;
@@ -93,6 +96,7 @@ class Reconciler {
                 if (!store.compareAndSet(stored, rollout.document())) continue;
                 announce(id, stored, rollout.document());
             }
+            soakTimer.set(rollout);
             return Optional.of(rollout);
         }
     }

@@ -50,8 +50,9 @@ record RecordedMove(
 
         static final Census ALL_WELL = new Census(0, 0);
 
-        static Census of(List<Report> reports, long version) {
-            int unhealthy = (int) reports.stream()
+        /** A restart is no recovery, so servers that start after a retry do not lower the count. */
+        Census updated(List<Report> reports, long version) {
+            int failing = (int) reports.stream()
                     .filter(report -> report.isUnhealthyOn(version))
                     .count();
             int others = (int) reports.stream()
@@ -59,7 +60,12 @@ record RecordedMove(
                             && !report.isUnconfirmed()
                             && !report.isUnhealthyOn(version))
                     .count();
-            return unhealthy == 0 ? ALL_WELL : new Census(unhealthy + others, unhealthy);
+            int restarting = (int) reports.stream()
+                    .filter(report -> report.attempt() > 0 && report.hasServerOn(version))
+                    .filter(report -> !report.isWell() && !report.isUnhealthy())
+                    .count();
+            int count = Math.clamp(unhealthy, failing, failing + restarting);
+            return count == 0 ? ALL_WELL : new Census(Math.max(count, failing + others), count);
         }
     }
 

@@ -16,9 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param rollout see {@link TagId#key}
  * @param member the subscriber's {@link Membership}
  * @param updatedAt when the report last changed
+ * @param receivedAt later than {@code updatedAt} if a canary has repeated the report in a soak
  */
-record ReportDocument(String rollout, String member, Report report, Instant updatedAt) {
+record ReportDocument(String rollout, String member, Report report, Instant updatedAt, Instant receivedAt) {
     private static final List<String> ADDRESS = List.of("owner", "name", "tag");
+
+    ReportDocument(String rollout, String member, Report report, Instant updatedAt) {
+        this(rollout, member, report, updatedAt, updatedAt);
+    }
+
+    ReportDocument repeatedAt(Instant time) {
+        return new ReportDocument(rollout, member, report, updatedAt, time);
+    }
 
     String id() {
         return rollout + "/" + member;
@@ -29,11 +38,12 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
     }
 
     Document toBson() {
-        return reportFields()
+        Document bson = reportFields()
                 .append("_id", id())
                 .append("rollout", rollout)
                 .append("member", member)
                 .append("updatedAt", Date.from(updatedAt));
+        return receivedAt.equals(updatedAt) ? bson : bson.append("receivedAt", Date.from(receivedAt));
     }
 
     /** Health is stored flat, with an index on its status. */
@@ -61,6 +71,7 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 bson.getString("rollout"),
                 bson.getString("member"),
                 report,
-                bson.getDate("updatedAt").toInstant());
+                bson.getDate("updatedAt").toInstant(),
+                bson.get("receivedAt", bson.getDate("updatedAt")).toInstant());
     }
 }

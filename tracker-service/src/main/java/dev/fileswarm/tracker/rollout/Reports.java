@@ -10,6 +10,7 @@ import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.store.Together;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
@@ -34,6 +36,7 @@ class Reports {
             new Together<>(BATCHES_AT_ONCE, REQUESTS_PER_BATCH, this::storeAll);
 
     private final ReportStore store;
+    private final RolloutStore rollouts;
     private final SubscriptionStore subscriptions;
     private final SubscribedTags tags;
     private final Reconciler reconciler;
@@ -47,6 +50,7 @@ class Reports {
 
     Reports(
             ReportStore store,
+            RolloutStore rollouts,
             SubscriptionStore subscriptions,
             SubscribedTags tags,
             Reconciler reconciler,
@@ -56,6 +60,7 @@ class Reports {
             Limits limits,
             Clock clock) {
         this.store = store;
+        this.rollouts = rollouts;
         this.subscriptions = subscriptions;
         this.tags = tags;
         this.reconciler = reconciler;
@@ -84,7 +89,9 @@ class Reports {
         List<ReportDocument> changed = accepted.values().stream()
                 .filter(one -> !one.hasSameReportAs(former.get(one.id())))
                 .toList();
-        store.saveAll(changed);
+        List<ReportDocument> repeated = repeatedInSoak(accepted.values(), former, existing);
+        store.saveAll(Stream.concat(changed.stream(), repeated.stream()).toList());
+        repeated.forEach(one -> backlog.add(TagId.parse(one.rollout())));
 
         Set<TagId> urgent = new HashSet<>();
         for (ReportDocument one : changed) {
@@ -102,6 +109,27 @@ class Reports {
                 existing.stream().filter(tag -> urgent.contains(tag.id())).toList());
         urgent.stream().filter(backlog::isSmall).forEach(pending::announce);
         return Collections.nCopies(requests.size(), true);
+    }
+
+    /** An unchanged report is worth a write only in a soak, where it shows that a live subscriber still runs. */
+    private List<ReportDocument> repeatedInSoak(
+            Collection<ReportDocument> accepted, Map<String, ReportDocument> former, List<CurrentTag> existing) {
+        List<ReportDocument> repeated = accepted.stream()
+                .filter(one -> one.report().state() == State.LIVE)
+                .flatMap(one -> Stream.ofNullable(former.get(one.id()))
+                        .filter(one::hasSameReportAs)
+                        .map(before -> before.repeatedAt(one.receivedAt())))
+                .toList();
+        if (repeated.isEmpty()) return List.of();
+        List<TagId> withSoak = existing.stream()
+                .filter(tag -> tag.strategy().soakSeconds() != null)
+                .map(CurrentTag::id)
+                .toList();
+        Set<String> soaking = rollouts.findAll(withSoak).values().stream()
+                .filter(rollout -> rollout.state().isSoaking())
+                .map(RolloutDocument::id)
+                .collect(Collectors.toSet());
+        return repeated.stream().filter(one -> soaking.contains(one.rollout())).toList();
     }
 
     private static boolean hasSameState(Report one, Report other) {

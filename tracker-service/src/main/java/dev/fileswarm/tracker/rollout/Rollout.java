@@ -1,9 +1,11 @@
 package dev.fileswarm.tracker.rollout;
 
+import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.Sight;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +53,14 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
         return document.soak() != null
                 && document.state().haveCanariesPassed(tag.strategy(), participants())
                 && subscribers.stream().noneMatch(one -> canaries.contains(one.key()) && one.health() != null);
+    }
+
+    List<PeerName> canariesUnseenSince(Instant time) {
+        Set<String> canaries = new HashSet<>(document.canaries());
+        return subscribers.stream()
+                .filter(one -> canaries.contains(one.key()) && one.seenAt().isBefore(time))
+                .map(one -> one.peer().name())
+                .toList();
     }
 
     /** Whether a reader sees an online subscriber that is unhealthy on the version. */

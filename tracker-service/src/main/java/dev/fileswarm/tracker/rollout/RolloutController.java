@@ -154,7 +154,7 @@ class RolloutController {
             operationId = "retryRollout",
             summary = "Retry a rollout",
             description =
-                    "For the owner, writers and operators. Starts the next attempt: failed subscribers try again, and a"
+                    "For the owner, writers and operators. Starts the next attempt: failed subscribers try again, agents restart their unhealthy servers, and a"
                             + " halted rollout returns to the phase in which it halted. Offline subscribers lose their places, and a soak starts again.")
     @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.NOT_ALLOWED, ErrorCode.ARTIFACT_NOT_FOUND, ErrorCode.TAG_NOT_FOUND})
     @PostMapping("/{owner}/{name}/{tag}/retry")

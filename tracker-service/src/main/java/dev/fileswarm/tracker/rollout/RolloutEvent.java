@@ -7,7 +7,7 @@ import java.util.List;
 /** A change that event streams may want to hear of. Published inside the process, after the write. */
 public sealed interface RolloutEvent {
     /**
-     * The tag moved, the rollout's phase or attempt changed, or it is the turn of some subscribers.
+     * The tag moved, the rollout's phase or attempt changed, the time of a soak is up, or it is the turn of some subscribers.
      *
      * @param only the subscribers that it concerns; empty for all
      */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Too many {@link Losses} halt it too, and so does any subscriber that is unhealthy on the version. Neither halts a rollback.
- * A canary that is offline holds it up, even if it was live.
+ * A canary that is offline holds it up, even if it was live. So does a server that a retry restarts.
  *
  * <p>Only a {@link Participant.Role#JUDGE} becomes a canary. Without one, the canary phase ends by a promotion, or once the tag's
  * first version is live.
@@ -159,9 +159,7 @@ record RolloutState(
     /** The subscribers that the others need not wait for. An unhealthy one holds up neither a rollback nor a released version. */
     private Predicate<Participant> hasPassed(Strategy strategy) {
         if (!strategy.rollback() && phase != Phase.RELEASED) return Participant::isLive;
-        return one -> one.is(State.LIVE)
-                ? one.condition() != Participant.Condition.STARTING
-                : one.is(State.STAGED) && one.isUnhealthyOnVersion();
+        return one -> one.is(State.LIVE) ? !one.isStarting() : one.is(State.STAGED) && one.isUnhealthyOnVersion();
     }
 
     /** Why an online subscriber in this state cannot go on; null if the rollout is not the reason. */
@@ -196,6 +194,12 @@ record RolloutState(
         return !strategy.rollback() && !all.stream().filter(among(canaries)).allMatch(Participant::isExpected);
     }
 
+    /** A restarted server has no place in the batch, and may show again that the version is bad. */
+    private boolean awaitsRestart(Strategy strategy, List<Participant> all) {
+        return !strategy.rollback()
+                && all.stream().filter(among(admitted()).negate()).anyMatch(Participant::isRestarting);
+    }
+
     private RolloutState step(Strategy strategy, List<Participant> all, Uptime uptime) {
         boolean doesHarm = losses.areTooMany() || all.stream().anyMatch(Participant::isUnhealthyOnVersion);
         if (doesHarm && phase.isGated() && !strategy.rollback()) return halt(all);
@@ -205,7 +209,7 @@ record RolloutState(
             case CANARY -> stepCanaries(strategy, all, uptime);
             case PAUSED -> admit(strategy, all, among(canaries));
             case ROLLING -> {
-                if (missesCanary(strategy, all)) yield this;
+                if (missesCanary(strategy, all) || awaitsRestart(strategy, all)) yield this;
                 yield isRolledOut(strategy, all) ? release(all) : admit(strategy, all, _ -> true);
             }
             case RELEASED -> admit(strategy, all, among(deferred()));

@@ -16,7 +16,7 @@ record Soak(long remainingMillis, @Nullable Long countedToMillis) {
         return new Soak(Duration.ofSeconds(seconds).toMillis(), null);
     }
 
-    /** Starts or continues the soak. {@code seenAt} is the earliest of the canaries' last heartbeats. */
+    /** Starts or continues the soak. {@code seenAt} is the earliest of the times at which the canaries were last seen. */
     Soak running(Instant seenAt, Uptime uptime) {
         if (countedToMillis == null)
             return new Soak(remainingMillis, uptime.now().toEpochMilli());
@@ -31,6 +31,12 @@ record Soak(long remainingMillis, @Nullable Long countedToMillis) {
 
     boolean isRunning() {
         return countedToMillis != null;
+    }
+
+    /** When its time is up; null while it stands still. */
+    @Nullable
+    Instant endsAt() {
+        return countedToMillis == null ? null : Instant.ofEpochMilli(countedToMillis + remainingMillis);
     }
 
     boolean isOver() {

@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Sight;
+import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -59,18 +60,26 @@ record Subscriber(
                 roleIn(rollout, report, version),
                 conditionIn(rollout, version),
                 attachable && attachments().count() == 0,
-                peer.lastSeenAt());
+                seenAt());
     }
 
-    /** A retry cures no server. It clears only a failure, and the last report of a subscriber that is offline. */
+    /** The time of its last heartbeat or stored report. */
+    Instant seenAt() {
+        return stored != null && stored.receivedAt().isAfter(peer.lastSeenAt())
+                ? stored.receivedAt()
+                : peer.lastSeenAt();
+    }
+
+    /** A retry restarts unhealthy servers, so only a report of the current attempt can blame the version. */
     private Participant.Condition conditionIn(RolloutDocument rollout, long version) {
         if (stored == null || stored.report().isWell()) return Participant.Condition.WELL;
         Report last = stored.report();
+        boolean isOnVersion = last.counter() == rollout.counter() && last.hasServerOn(version);
+        boolean isCurrent = last.attempt() == rollout.attempt();
+        boolean wasRetried = rollout.attempt() > 0 && isOnVersion && peer.online() && last.state() != State.FAILED;
+        if (wasRetried && !(isCurrent && last.isUnhealthy())) return Participant.Condition.RESTARTING;
         if (!last.isUnhealthy()) return Participant.Condition.STARTING;
-        boolean isCleared = last.attempt() != rollout.attempt() && (!peer.online() || last.state() == State.FAILED);
-        return last.counter() == rollout.counter() && !isCleared && last.isUnhealthyOn(version)
-                ? Participant.Condition.UNHEALTHY
-                : Participant.Condition.FORMER_TROUBLE;
+        return isOnVersion && isCurrent ? Participant.Condition.UNHEALTHY : Participant.Condition.FORMER_TROUBLE;
     }
 
     /** From its last report, whichever move that is about. */

@@ -60,6 +60,19 @@ class RolloutEventsTest {
     }
 
     @Test
+    void an_unhealthy_subscriber_hears_of_a_retry_after_the_release() {
+        TestRollout rollout = TestRollout.start(ann, MODEL, 1, Map.of());
+        rollout.report(web, "live", "health", Map.of("status", "unhealthy", "version", 1));
+        try (EventClient client = listen(web, "")) {
+            rollout.retry(ann.api()).is(200);
+
+            assertThat(client.await("assignment", event -> event.text("attempt").equals("1"))
+                            .text("phase"))
+                    .isEqualTo("released");
+        }
+    }
+
+    @Test
     void only_the_admitted_subscriber_hears_of_its_turn() {
         try (EventClient admitted = listen(web, "");
                 EventClient other = listen(subscriber("other"), "")) {

@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestVersion;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -66,17 +67,58 @@ class HealthTest extends RolloutFixture {
     }
 
     @Test
-    void a_halt_names_a_machine_that_has_recovered_and_a_retry_needs_that_recovery() {
+    void a_halt_names_a_machine_that_has_recovered_and_comes_again_if_a_retry_does_not_help() {
         TestPeer web = subscriber("web");
         rollout = start(1, Map.of("canary", "1", "pause", "true"));
         live(web, "healthy");
         live(web, "unhealthy");
-        assertThat(rollout.retry(ann.api()).text("phase")).isEqualTo("halted");
+        assertThat(rollout.retry(ann.api()).text("phase")).isEqualTo("canary");
+        live(web, "unhealthy", 1);
+        assertThat(view("phase")).isEqualTo("halted");
 
         live(web, "healthy", 1);
 
         assertThat(show(rollout.subscriber(web), "reason")).isEqualTo("was unhealthy, which halted the rollout");
         assertThat(rollout.retry(ann.api()).text("phase")).isEqualTo("canary");
+    }
+
+    @Test
+    void after_a_retry_an_unhealthy_machine_is_neither_failed_nor_live_until_its_restart_has_ended() {
+        TestPeer web = subscriber("web");
+        rollout = start(1, Map.of());
+        live(web, "unhealthy");
+        assertThat(move(0)).isEqualTo("failed 0 0 1");
+        String[] totals = {"attempt", "status", "counts/live", "counts/unhealthy"};
+
+        assertThat(show(rollout.retry(ann.api()).json(), totals)).isEqualTo("1 running 0 0");
+        live(web, "starting", 1);
+        assertThat(view(totals)).isEqualTo("1 running 0 0");
+        assertThat(move(0)).as("a restart does not make the version good").isEqualTo("failed 0 0 1");
+
+        live(web, "healthy", 1);
+        assertThat(view(totals)).isEqualTo("1 complete 1 0");
+        assertThat(move(0)).isEqualTo("good 1 0 0");
+    }
+
+    @Test
+    void after_a_retry_the_batches_wait_for_a_restarted_server() {
+        TestPeer first = subscriber("web");
+        TestPeer second = subscriber("web");
+        rollout = start(1, Map.of("canary", "1", "batch", "2"));
+        boolean isCanary = rollout.subscriber(first).path("canary").asBoolean();
+        TestPeer sick = isCanary ? first : second;
+        TestPeer next = isCanary ? second : first;
+        live(sick, "healthy");
+        live(sick, "unhealthy");
+
+        rollout.retry(ann.api()).is(200);
+        rollout.report(next, "staged", "attempt", 1);
+        assertThat(view("phase", "switching")).isEqualTo("rolling 0");
+        live(sick, "starting", 1);
+        assertThat(view("phase", "switching")).isEqualTo("rolling 0");
+
+        live(sick, "healthy", 1);
+        assertThat(view("phase", "switching")).isEqualTo("rolling 1");
     }
 
     @Test
@@ -154,6 +196,25 @@ class HealthTest extends RolloutFixture {
             web.api().post("/api/v1/peers/" + web.name() + "/heartbeat", null);
             return view("phase").equals("released");
         });
+    }
+
+    @Test
+    void a_soak_ends_when_every_canary_has_repeated_its_report_after_its_time() {
+        TestPeer web = subscriber("web");
+        TestPeer silent = subscriber("web");
+        rollout = start(1, Map.of("canary", "2", "soak", "1"));
+        live(web, "healthy");
+        live(silent, "healthy");
+        String changedAt = show(rollout.subscriber(web), "updatedAt");
+        Instant end = Instant.now().plusSeconds(1);
+        await().until(() -> Instant.now().isAfter(end));
+
+        live(web, "healthy");
+        assertThat(view("phase")).isEqualTo("canary");
+        live(silent, "healthy");
+
+        assertThat(view("phase")).isEqualTo("released");
+        assertThat(show(rollout.subscriber(web), "updatedAt")).isEqualTo(changedAt);
     }
 
     @ParameterizedTest

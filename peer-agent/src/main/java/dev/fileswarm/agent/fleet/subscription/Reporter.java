@@ -16,7 +16,10 @@ import dev.fileswarm.agent.tracker.TrackerLoop;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Attachments;
 import dev.fileswarm.protocol.rollout.Health;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
+import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.protocol.rollout.Report;
+import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the tracker how the followers stand: the start and progress of a download once a second, and other changes at once. Thread-safe. */
@@ -43,9 +45,10 @@ final class Reporter {
     private final Followers followers;
     private final TrackerLoop loop;
     private final AtomicBoolean mustResend = new AtomicBoolean();
+    private final AtomicBoolean mustRepeatSoaking = new AtomicBoolean();
 
     // Used by the loop's thread only.
-    private Set<Report> sent = Set.of();
+    private final Set<Report> sent = new HashSet<>();
     private final Map<Archiver, List<Archive.Version>> sentArchives = new HashMap<>();
     private long resentNanos = System.nanoTime();
 
@@ -67,26 +70,43 @@ final class Reporter {
         loop.wake();
     }
 
+    /** Sends the reports of live canaries again. A tracker ends a soak only once it has heard from them after its time. */
+    void repeatSoaking() {
+        mustRepeatSoaking.set(true);
+        loop.wake();
+    }
+
+    private static boolean isSoaking(Follower.Snapshot snapshot) {
+        Goal goal = snapshot.state().goal();
+        return goal != null
+                && goal.phase() == Phase.CANARY
+                && goal.attributes().containsKey(MoveAttributes.SOAK)
+                && snapshot.progress().state() == State.LIVE;
+    }
+
     private void report() throws IOException {
         boolean isRegistered = mustResend.getAndSet(false);
         if (isRegistered) sentArchives.clear(); // one request each, so they are not repeated periodically
         if (isRegistered || System.nanoTime() - resentNanos > RESEND_INTERVAL.toNanos()) {
-            sent = Set.of();
+            sent.clear();
             resentNanos = System.nanoTime();
         }
+        boolean repeatsSoaking = mustRepeatSoaking.getAndSet(false);
         Set<Report> reports = new HashSet<>();
         Map<Follower, Follower.Snapshot> snapshots = new HashMap<>();
         for (Follower follower : followers.ofTags()) {
             Follower.Snapshot snapshot = follower.snapshot();
             snapshots.put(follower, snapshot);
-            reportOf(follower, snapshot).ifPresent(reports::add);
+            Optional<Report> report = reportOf(follower, snapshot);
+            report.ifPresent(reports::add);
+            if (repeatsSoaking && isSoaking(snapshot)) report.ifPresent(sent::remove);
         }
         List<Report> changed =
                 reports.stream().filter(report -> !sent.contains(report)).toList();
         // A request that fails may still have arrived, so the earlier reports that it replaces no longer count as sent.
-        sent = sent.stream().filter(reports::contains).collect(Collectors.toSet());
+        sent.retainAll(reports);
         tracker.report(changed);
-        sent = reports;
+        sent.addAll(changed);
         snapshots.forEach((follower, snapshot) -> follower.markReported(snapshot));
         reportArchives();
     }

@@ -20,6 +20,7 @@ record TrackerLoops(TrackerSync sync, Reporter reporter, Pins pins) implements F
             pins.loop().wake();
         if (event instanceof FeedEvent.Assigned || event instanceof FeedEvent.ReadersChanged)
             sync.loop().wake();
+        if (event instanceof FeedEvent.Assigned) reporter.repeatSoaking();
     }
 
     void stop() throws InterruptedException {

@@ -38,6 +38,7 @@ import picocli.CommandLine.Parameters;
             "",
             "start moves a tag to an existing version, and supersedes the tag's running",
             "rollout. retry makes failed subscribers try again, and resumes a halted rollout.",
+            "It also restarts unhealthy servers that --run started, even after the release.",
             "promote continues one that is paused, soaks or has no eligible canary. list shows",
             "the rollouts that have subscribers, and history a tag's recent moves.",
             "",
@@ -227,6 +228,7 @@ public final class RolloutCommand extends Command {
         Rollout rollout = ask(
                 new Reference(owner, reference.name(), tag),
                 tracker -> tracker.rollouts().retry(owner, reference.name(), tag));
+        output().note("failed subscribers try again, and unhealthy servers that --run started are restarted");
         resume("retrying", rollout, goal);
     }
 

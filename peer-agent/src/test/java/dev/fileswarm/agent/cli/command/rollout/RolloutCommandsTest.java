@@ -461,9 +461,9 @@ class RolloutCommandsTest {
         assertThat(folder.resolve(name).resolve("weights")).hasContent(name + " 1");
 
         rollouts.play(Step.of("released", "canary1 live", "web live"));
-        assertThat(ok(anna, "rollout retry NAME --wait").out())
-                .startsWith("retrying anna/NAME v2")
-                .endsWith("is live on 2 subscribers\n");
+        Ran retried = ok(anna, "rollout retry NAME --wait");
+        assertThat(retried.err()).contains("unhealthy servers that --run started are restarted");
+        assertThat(retried.out()).startsWith("retrying anna/NAME v2").endsWith("is live on 2 subscribers\n");
     }
 
     @Test
