@@ -1,11 +1,13 @@
 openapi: 3.1.0
 info:
   description: |-
-    The tracker records which peers are online and which files they share. File data moves directly between peers.
+    The tracker records which machines (*peers* in this API) are online and which files they share. File data moves directly between their agents.
+
+    1. **Register:** open `POST /api/v1/peers` and press Execute. If the name is taken, choose another. A closed tracker also needs `joinSecret`.
+    2. **Authorize:** the tracker's Swagger UI now sends the response's `token`. To use another token, press Authorize.
+    3. **Offer, list and search:** execute the next operations. Other clients send `Authorization: Bearer TOKEN`.
 
     Bodies are JSON, times are ISO 8601 in UTC, and binary values are base64url without padding. Integers have no decimal point or exponent. Unknown fields and parameters are rejected. Errors are RFC 9457 problems with a stable `code`. Writes are safe to retry. Lists are paged: pass a page's `next` as `after`.
-
-    To try the API here, register a name without a key (`POST /api/v1/peers`), select Authorize, and paste the token from the response.
   license:
     identifier: Apache-2.0
     name: Apache-2.0
@@ -17,18 +19,26 @@ servers:
 security:
 - token: []
 tags:
-- description: "The tracker's identity, version and access mode."
-  name: tracker
-- description: Totals for dashboards.
-  name: overview
+- description: "Peers, offers and search. Execute these from top to bottom."
+  name: quick-start
+  x-order:
+  - registerPeer
+  - listPeers
+  - offer
+  - listOffers
+  - deregisterPeer
 - description: "Registration, presence and addresses."
   name: peers
-- description: Signing in and out.
-  name: sessions
 - description: Offering and finding files by name.
   name: offers
 - description: "File contents, identified by content id."
   name: contents
+- description: Signing in and out.
+  name: sessions
+- description: "The tracker's identity, version and access mode."
+  name: tracker
+- description: Totals for dashboards.
+  name: overview
 - description: Which peers hold which chunks.
   name: swarm
 - description: Named folders with signed versions.
@@ -548,7 +558,6 @@ paths:
       parameters:
       - description: "Words: each must be the start of a word of the name. Case does\
           \ not matter."
-        example: hello
         in: query
         name: q
         required: false
@@ -8817,16 +8826,23 @@ paths:
       tags:
       - offers
     get:
-      description: "Sorted by lower-case name, then owner, then content id. In a search,\
-        \ exact matches of the first word come before prefix matches. With `online`,\
-        \ a page may be short although more follow: continue until `next` is null."
+      description: |-
+        Lists all offers, or searches their names for `q`. No agent serves an offer marked `agentless`.
+
+        Sorted by lower-case name, then owner, then content id. In a search, exact matches of the first word come before prefix matches. With `online`, a page may be short although more follow: continue until `next` is null.
       operationId: listOffers
       parameters:
       - description: "Up to 16 search words. Each must match the start of a word in\
           \ the name, or of a part of it such as `Report` or `2026` in `QuarterlyReport2026`,\
           \ or any part of text in a script without spaces, such as Chinese. Case,\
           \ accents and punctuation are ignored."
-        example: hello
+        examples:
+          list:
+            summary: List all offers
+            value: ""
+          search:
+            summary: Search for hello
+            value: hello
         in: query
         name: q
         required: false
@@ -9002,10 +9018,12 @@ paths:
       summary: List or search offers
       tags:
       - offers
+      - quick-start
     post:
-      description: "Offers up to 1,000 files. If any entry is invalid, none is offered.\
-        \ Repeating an offer changes nothing and returns `already-offered`. A peer\
-        \ without a key can offer files, but is never listed as a source."
+      description: |-
+        Offers up to 1,000 files. If any entry is invalid, none is offered. Repeating an offer changes nothing and returns `already-offered`. `fileswarm id FILE` prints a content id.
+
+        An offer uploads nothing. A name without a key, as registered with curl or Swagger UI, has no agent to serve the data, and its offers are listed as `agentless`. To share a file's data, run `fileswarm offer FILE`.
       operationId: offer
       requestBody:
         content:
@@ -9159,6 +9177,7 @@ paths:
       summary: Offer files
       tags:
       - offers
+      - quick-start
   /api/v1/overview:
     get:
       description: "The totals are cached for 20 times as long as they took to count,\
@@ -9272,7 +9291,6 @@ paths:
           type: boolean
       - description: "Return only peers seen within this period, in seconds or as\
           \ an ISO 8601 duration such as PT10M."
-        example: PT10M
         in: query
         name: since
         required: false
@@ -9401,6 +9419,7 @@ paths:
       summary: List peers
       tags:
       - peers
+      - quick-start
     post:
       description: "With a key, sign a challenge for the purpose `register`. The name\
         \ then belongs to that key until it is deregistered, and registering it again\
@@ -9413,9 +9432,9 @@ paths:
           application/json:
             examples:
               keyless:
-                summary: Without a key (can browse and send messages)
+                summary: Without a key (cannot serve files)
                 value:
-                  name: ben
+                  name: swagger-example
               withKey:
                 summary: With a key (replace the nonce and signature)
                 value:
@@ -9605,6 +9624,7 @@ paths:
       summary: Register a name
       tags:
       - peers
+      - quick-start
   /api/v1/peers/{name}:
     delete:
       description: "Releases your own name, or any name for an operator, and removes\
@@ -9612,7 +9632,7 @@ paths:
         \ until the name is registered again."
       operationId: deregisterPeer
       parameters:
-      - example: ben
+      - example: swagger-example
         in: path
         name: name
         required: true
@@ -9735,10 +9755,11 @@ paths:
       summary: Deregister a name
       tags:
       - peers
+      - quick-start
     get:
       operationId: getPeer
       parameters:
-      - example: ben
+      - example: swagger-example
         in: path
         name: name
         required: true
@@ -10383,7 +10404,7 @@ paths:
         An announcement also renews the lease.
       operationId: heartbeat
       parameters:
-      - example: ben
+      - example: swagger-example
         in: path
         name: name
         required: true
@@ -14770,6 +14791,10 @@ components:
     Holders:
       type: object
       properties:
+        agentless:
+          type: boolean
+          description: True if no holder is listed and the content's offers are all
+            `agentless`; otherwise absent.
         available:
           type: boolean
           description: Whether every requested chunk has an online holder.
@@ -15475,6 +15500,10 @@ components:
           description: The owner's addresses; omitted unless you are signed in.
           items:
             $ref: "#/components/schemas/PeerAddress"
+        agentless:
+          type: boolean
+          description: "True if the owner registered without a key, as with curl,\
+            \ so that no agent serves this offer; otherwise absent."
         chunkSize:
           type: integer
           format: int64
@@ -15536,6 +15565,9 @@ components:
           description: "One result per offer, in request order."
           items:
             $ref: "#/components/schemas/OfferResultEntry"
+        warning:
+          type: string
+          description: Present if no agent serves these offers. The wording may change.
       required:
       - results
     OfferResultEntry:

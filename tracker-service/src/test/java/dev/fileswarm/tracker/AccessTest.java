@@ -29,6 +29,7 @@ class AccessTest {
                 .isFalse();
         assertThat(answeredToStrangers(api)).isEqualTo(FOR_STRANGERS);
         api.get("/openapi").is(200);
+        api.get("/v3/api-docs").is(200);
         api.get("/swagger-ui/index.html").is(200);
     }
 

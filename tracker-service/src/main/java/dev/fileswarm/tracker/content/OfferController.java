@@ -41,20 +41,24 @@ class OfferController {
             operationId = "offer",
             summary = "Offer files",
             description = "Offers up to 1,000 files. If any entry is invalid, none is offered. Repeating an offer"
-                    + " changes nothing and returns `already-offered`. A peer without a key can offer files,"
-                    + " but is never listed as a source.")
+                    + " changes nothing and returns `already-offered`. `fileswarm id FILE` prints a content id.\n\n"
+                    + "An offer uploads nothing. A name without a key, as registered with curl or Swagger UI, has no"
+                    + " agent to serve the data, and its offers are listed as `agentless`. To share a file's data, run"
+                    + " `fileswarm offer FILE`.")
     @Fails({ErrorCode.BAD_CONTENT_ID, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER})
     @PostMapping
     OfferResult offer(@Valid @RequestBody OfferRequest request, Caller caller) {
-        return new OfferResult(offers.offer(caller, request.files()));
+        return offers.offer(caller, request.files());
     }
 
     @Operation(
             operationId = "listOffers",
             summary = "List or search offers",
-            description = "Sorted by lower-case name, then owner, then content id. In a search, exact matches of"
-                    + " the first word come before prefix matches. With `online`, a page may be short although"
-                    + " more follow: continue until `next` is null.")
+            description =
+                    "Lists all offers, or searches their names for `q`. No agent serves an offer marked `agentless`.\n\n"
+                            + "Sorted by lower-case name, then owner, then content id. In a search, exact matches of"
+                            + " the first word come before prefix matches. With `online`, a page may be short although"
+                            + " more follow: continue until `next` is null.")
     @GetMapping
     Page<OfferView> list(
             @Parameter(

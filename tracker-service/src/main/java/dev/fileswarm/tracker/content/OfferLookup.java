@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.content;
 
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
@@ -18,6 +19,7 @@ import org.springframework.stereotype.Service;
 @Service
 public class OfferLookup {
     private static final int AT_A_TIME = 500;
+    private static final int MAX_OWNERS_CHECKED = 20;
 
     private final OfferStore offers;
     private final Peers peers;
@@ -52,6 +54,15 @@ public class OfferLookup {
     /** Those of the machines that offer at least one file. */
     public Set<PeerName> ownersAmong(Collection<PeerName> names) {
         return offers.ownersAmong(names);
+    }
+
+    /** Whether only names without a key offer the content. False if it has no offers, or too many to check. */
+    public boolean isAgentless(ContentId content) {
+        List<OfferDocument> found = offers.oldest(content, MAX_OWNERS_CHECKED + 1);
+        if (found.isEmpty() || found.size() > MAX_OWNERS_CHECKED) return false;
+        Map<PeerName, PeerInfo> owners =
+                peers.recallAll(found.stream().map(OfferDocument::ownerName).collect(Collectors.toSet()));
+        return !owners.isEmpty() && owners.values().stream().noneMatch(PeerInfo::hasKey);
     }
 
     /** Those of the offers that are there. */

@@ -112,12 +112,14 @@ class OfferStore implements StoreIndexes {
 
     /** The names of some offers of the content, those that were made first. */
     List<String> names(ContentId content, int count) {
+        return oldest(content, count).stream().map(OfferDocument::name).toList();
+    }
+
+    List<OfferDocument> oldest(ContentId content, int count) {
         Query query = Query.query(where("content").is(content.toString()))
                 .with(Sort.by("offeredAt"))
                 .limit(count);
-        return mongo.find(query, OfferDocument.class).stream()
-                .map(OfferDocument::name)
-                .toList();
+        return mongo.find(query, OfferDocument.class);
     }
 
     /** Those of the contents that somebody offers. */

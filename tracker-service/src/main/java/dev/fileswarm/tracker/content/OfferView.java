@@ -41,7 +41,12 @@ public record OfferView(
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED) Instant offeredAt,
 
         @Schema(description = "The owner's addresses; omitted unless you are signed in.")
-        List<PeerAddress> addresses) {
+        List<PeerAddress> addresses,
+
+        @Schema(
+                description =
+                        "True if the owner registered without a key, as with curl, so that no agent serves this offer; otherwise absent.")
+        Boolean agentless) {
     static OfferView of(OfferDocument offer, PeerInfo owner, boolean withAddresses) {
         ContentId content = offer.contentId();
         return new OfferView(
@@ -54,6 +59,7 @@ public record OfferView(
                 offer.sha1(),
                 owner.online(),
                 offer.offeredAt(),
-                withAddresses ? owner.addresses() : null);
+                withAddresses ? owner.addresses() : null,
+                owner.hasKey() ? null : true);
     }
 }

@@ -53,7 +53,7 @@ class Offers implements QuotaUsage {
     }
 
     /** Offers what the owner does not offer yet; the result follows the order of the request. */
-    List<OfferResult.Entry> offer(Caller caller, List<OfferRequest.File> files) {
+    OfferResult offer(Caller caller, List<OfferRequest.File> files) {
         PeerInfo owner = peers.member(caller);
         Membership member = Membership.of(owner);
         Map<String, OfferDocument> wanted = new LinkedHashMap<>();
@@ -70,12 +70,13 @@ class Offers implements QuotaUsage {
             tellOffered(owner.name(), made.values());
         }
         contents.used(contentIds(wanted.values()), contentIds(made.values()));
-        return order.stream()
+        List<OfferResult.Entry> results = order.stream()
                 .map(id -> new OfferResult.Entry(
                         wanted.get(id).content(),
                         wanted.get(id).name(),
                         made.remove(id) != null ? OfferResult.Status.OFFERED : OfferResult.Status.ALREADY_OFFERED))
                 .toList();
+        return new OfferResult(results, owner.hasKey() ? null : OfferResult.NO_AGENT);
     }
 
     /**

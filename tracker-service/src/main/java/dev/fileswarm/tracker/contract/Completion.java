@@ -50,14 +50,21 @@ class Completion implements GlobalOpenApiCustomizer {
     private static final EnumSet<ErrorCode> OUTSIDE_OPERATIONS =
             EnumSet.of(ErrorCode.NOT_FOUND, ErrorCode.METHOD_NOT_ALLOWED);
 
+    private static final String QUICK_START = "quick-start";
+
+    /** Their examples succeed in this order, without a key. The last one frees the name for the next run. */
+    private static final List<String> QUICK_START_STEPS =
+            List.of("registerPeer", "listPeers", "offer", "listOffers", "deregisterPeer");
+
     /** The sections in the order in which a client first needs them. Any others follow. */
     private static final List<String> SECTIONS = List.of(
-            "tracker",
-            "overview",
+            QUICK_START,
             "peers",
-            "sessions",
             "offers",
             "contents",
+            "sessions",
+            "tracker",
+            "overview",
             "swarm",
             "artifacts",
             "rollouts",
@@ -70,6 +77,10 @@ class Completion implements GlobalOpenApiCustomizer {
     @Override
     public void customise(OpenAPI contract) {
         addProblem(contract);
+        contract.addTagsItem(new Tag()
+                .name(QUICK_START)
+                .description("Peers, offers and search. Execute these from top to bottom.")
+                .extensions(Map.of("x-order", QUICK_START_STEPS)));
         contract.setTags(contract.getTags().stream()
                 .sorted(Comparator.comparingInt(Completion::position))
                 .toList());
@@ -121,6 +132,8 @@ class Completion implements GlobalOpenApiCustomizer {
     }
 
     private static void complete(Operation operation) {
+        // A second tag, because generated clients name their classes after the first.
+        if (QUICK_START_STEPS.contains(operation.getOperationId())) operation.addTagsItem(QUICK_START);
         if (TOKEN_OPTIONAL.contains(operation.getOperationId()))
             operation.setSecurity(List.of(
                     new SecurityRequirement().addList(ContractConfiguration.BEARER), new SecurityRequirement()));
@@ -136,5 +149,12 @@ class Completion implements GlobalOpenApiCustomizer {
     private static void example(Operation operation, Parameter parameter) {
         Object example = Examples.parameter(operation.getOperationId(), parameter.getName());
         if (example != null) parameter.setExample(example);
+        if (operation.getOperationId().equals("listOffers")
+                && parameter.getName().equals("q")) {
+            parameter.addExample(
+                    "list", new Example().summary("List all offers").value(""));
+            parameter.addExample(
+                    "search", new Example().summary("Search for hello").value("hello"));
+        }
     }
 }

@@ -14,11 +14,27 @@ import java.util.List;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** What stands at the top of the contract, and how the tracker's own values look in it. */
 @Configuration(proxyBeanMethods = false)
-class ContractConfiguration {
+class ContractConfiguration implements WebMvcConfigurer {
     static final String BEARER = "token";
+
+    private static final String DESCRIPTION = """
+            The tracker records which machines (*peers* in this API) are online and which files they share. \
+            File data moves directly between their agents.
+
+            1. **Register:** open `POST /api/v1/peers` and press Execute. If the name is taken, choose another. \
+            A closed tracker also needs `joinSecret`.
+            2. **Authorize:** the tracker's Swagger UI now sends the response's `token`. To use another token, press Authorize.
+            3. **Offer, list and search:** execute the next operations. Other clients send `Authorization: Bearer TOKEN`.
+
+            Bodies are JSON, times are ISO 8601 in UTC, and binary values are base64url without padding. \
+            Integers have no decimal point or exponent. Unknown fields and parameters are rejected. \
+            Errors are RFC 9457 problems with a stable `code`. Writes are safe to retry. \
+            Lists are paged: pass a page's `next` as `after`.""";
 
     static {
         SpringDocUtils.getConfig()
@@ -31,20 +47,20 @@ class ContractConfiguration {
                                                 + " suffix must give a non-standard layout of at most 65,536 non-empty chunks."));
     }
 
+    /** Tools look for the contract at springdoc's default paths. */
+    @Override
+    public void addViewControllers(ViewControllerRegistry registry) {
+        registry.addViewController("/v3/api-docs").setViewName("forward:/openapi");
+        registry.addViewController("/v3/api-docs.yaml").setViewName("forward:/openapi.yaml");
+    }
+
     @Bean
     OpenAPI contract() {
         return new OpenAPI()
                 .info(new Info()
                         .title("Fileswarm tracker")
                         .version("1")
-                        .description(
-                                "The tracker records which peers are online and which files they share. File data moves"
-                                        + " directly between peers.\n\nBodies are JSON, times are ISO 8601 in UTC, and binary"
-                                        + " values are base64url without padding. Integers have no decimal point or exponent."
-                                        + " Unknown fields and parameters are rejected. Errors are RFC 9457 problems with a stable"
-                                        + " `code`. Writes are safe to retry. Lists are paged: pass a page's `next` as"
-                                        + " `after`.\n\nTo try the API here, register a name without a key (`POST /api/v1/peers`),"
-                                        + " select Authorize, and paste the token from the response.")
+                        .description(DESCRIPTION)
                         .license(new License().name("Apache-2.0").identifier("Apache-2.0")))
                 .servers(List.of(new Server().url("/").description("This tracker")))
                 .components(new Components()

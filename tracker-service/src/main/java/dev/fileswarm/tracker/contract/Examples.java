@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * Requests that run as they stand. Together they tell one story: ann registers, offers nine bytes, announces that she
- * holds them, and is found. Who tries the interface out in a browser is ben, who needs no key.
+ * holds them, and is found. Swagger UI's user registers a name without a key.
  */
 final class Examples {
     /** The nine bytes "hello you". */
@@ -44,6 +44,7 @@ final class Examples {
             "promoteRollout",
             "retryRollout");
     private static final String NAME = "ann";
+    private static final String KEYLESS_NAME = "swagger-example";
     private static final String MESSAGE = "1790000000000-00c0ffee00";
     private static final String SIGNATURE_OF_NOBODY = "A".repeat(86);
     private static final String NONCE_OF_NOBODY = "A".repeat(54);
@@ -62,7 +63,7 @@ final class Examples {
                         new Body("signIn", "Sign in as ann", Map.of("purpose", "sign-in", "name", NAME)));
             case "registerPeer" ->
                 List.of(
-                        new Body("keyless", "Without a key (can browse and send messages)", Map.of("name", "ben")),
+                        new Body("keyless", "Without a key (cannot serve files)", Map.of("name", KEYLESS_NAME)),
                         new Body(
                                 "withKey",
                                 "With a key (replace the nonce and signature)",
@@ -273,7 +274,7 @@ final class Examples {
                     "listSubscriptions",
                     "listRollouts",
                     "listMirrorRecords" -> null;
-            case "getPeer", "heartbeat", "deregisterPeer" -> "ben";
+            case "getPeer", "heartbeat", "deregisterPeer" -> KEYLESS_NAME;
             default -> NAME;
         };
     }
@@ -287,9 +288,7 @@ final class Examples {
             case "number" -> 1;
             case "tag" -> "latest";
             case "content" -> CONTENT;
-            case "q" -> operationId.equals("listMembers") ? null : "hello";
             case "prefix" -> CONTENT.substring(0, 8);
-            case "since" -> "PT10M";
 
             default -> null;
         };

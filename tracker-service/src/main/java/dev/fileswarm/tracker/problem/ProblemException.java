@@ -6,6 +6,7 @@ import java.util.List;
 /** Ends a request with a problem. The detail is for the person who sent the request: what, why, and what to try. */
 public class ProblemException extends RuntimeException {
     private static final long STORE_RETRY_SECONDS = 2;
+    private static final String CONTENT_ID_ADVICE = " To print a file's content id, run: fileswarm id FILE";
 
     private final ErrorCode code;
     private final transient List<FieldProblem> errors;
@@ -28,7 +29,7 @@ public class ProblemException extends RuntimeException {
             long retryAfterSeconds,
             String peer,
             String quota) {
-        super(detail);
+        super(code == ErrorCode.BAD_CONTENT_ID ? detail + CONTENT_ID_ADVICE : detail);
         this.code = code;
         this.errors = List.copyOf(errors);
         this.retryAfterSeconds = retryAfterSeconds;

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.swarm;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.tracker.content.OfferLookup;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.PeerAddress;
@@ -36,8 +37,16 @@ class HolderController {
     private final Connectivity connectivity;
     private final DialBacks dialBacks;
     private final Peers peers;
+    private final OfferLookup offers;
 
-    HolderController(Holders holders, Blocks blocks, Connectivity connectivity, DialBacks dialBacks, Peers peers) {
+    HolderController(
+            Holders holders,
+            Blocks blocks,
+            Connectivity connectivity,
+            DialBacks dialBacks,
+            Peers peers,
+            OfferLookup offers) {
+        this.offers = offers;
         this.peers = peers;
         this.holders = holders;
         this.blocks = blocks;
@@ -63,7 +72,12 @@ class HolderController {
             boolean available,
 
             @Schema(description = "Your site, if you have one. `joinNeighbors` lists the holders in it.")
-            String site) {}
+            String site,
+
+            @Schema(
+                    description =
+                            "True if no holder is listed and the content's offers are all `agentless`; otherwise absent.")
+            Boolean agentless) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "Holder")
@@ -120,7 +134,9 @@ class HolderController {
         List<HolderView> shown = found.holders().stream()
                 .map(holder -> HolderView.of(holder, view, caller.signedIn()))
                 .toList();
-        return new HoldersView(content.toString(), content.chunkCount(), shown, found.available(), siteOf(caller));
+        Boolean agentless = shown.isEmpty() && offers.isAgentless(content) ? true : null;
+        return new HoldersView(
+                content.toString(), content.chunkCount(), shown, found.available(), siteOf(caller), agentless);
     }
 
     private String siteOf(Caller caller) {

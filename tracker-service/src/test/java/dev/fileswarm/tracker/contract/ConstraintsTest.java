@@ -146,7 +146,7 @@ class ConstraintsTest {
         Api api = TestTracker.shared().api();
 
         assertThat(api.get("/openapi").json().path("tags").findValuesAsString("name"))
-                .startsWith("tracker", "overview", "peers", "sessions", "offers");
+                .startsWith("quick-start", "peers", "offers", "contents", "sessions");
         assertThat(api.get("/openapi/swagger-config").is(200).json().has("tagsSorter"))
                 .isFalse();
     }

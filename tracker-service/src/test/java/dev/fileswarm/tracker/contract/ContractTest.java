@@ -43,6 +43,15 @@ class ContractTest {
     }
 
     @Test
+    void the_contract_is_also_at_the_default_paths_of_springdoc() {
+        Api api = TestTracker.shared().api();
+        assertThat(api.get("/v3/api-docs").is(200).json())
+                .isEqualTo(api.get("/openapi").json());
+        assertThat(api.get("/v3/api-docs.yaml").is(200).response().body())
+                .isEqualTo(api.get("/openapi.yaml").response().body());
+    }
+
+    @Test
     void the_difference_between_two_texts_is_shown_line_by_line() {
         assertThat(LineDiff.between("a\nb\nc\nd\ne\nf\ng\n", "a\nb\nc\nd\nE\nf\ng\n"))
                 .isEqualTo("  ...\n  c\n  d\n- e\n+ E\n  f\n  g\n");
