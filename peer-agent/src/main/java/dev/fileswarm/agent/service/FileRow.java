@@ -13,9 +13,29 @@ import java.util.List;
  *
  * @param host null where the tracker did not tell, because the reader is not signed in
  * @param port 0 where the owner listens on none, or the tracker did not tell
+ * @param agentless see {@link Offer}
  */
 public record FileRow(
-        String name, String owner, String content, long size, String host, int port, boolean online, String sha1) {
+        String name,
+        String owner,
+        String content,
+        long size,
+        String host,
+        int port,
+        boolean online,
+        String sha1,
+        Boolean agentless) {
+    public FileRow {
+        agentless = Boolean.TRUE.equals(agentless); // absent in the rows of earlier releases
+    }
+
+    /** Drops the offers without an agent, unless there are no others. Such offers then cannot make a name ambiguous. */
+    public static List<FileRow> preferServed(List<FileRow> namesakes) {
+        List<FileRow> served =
+                namesakes.stream().filter(row -> !row.agentless()).toList();
+        return served.isEmpty() ? namesakes : served;
+    }
+
     public static FileRow of(Offer offer) {
         return of(offer, offer.online(), offer.addresses());
     }
@@ -31,7 +51,8 @@ public record FileRow(
                 hasAddress ? addresses.getFirst().host() : null,
                 hasAddress ? addresses.getFirst().tcpPort() : 0,
                 isOnline,
-                offer.sha1());
+                offer.sha1(),
+                offer.agentless());
     }
 
     /** The owner, as far as the row tells. */

@@ -7,5 +7,6 @@ import java.util.List;
  * A sample of the peers online that hold chunks of a content.
  *
  * @param available whether every chunk that was asked about is held by somebody online
+ * @param agentless whether there is no holder, and no agent is behind any offer of the content
  */
-public record Holders(ContentId content, List<Holder> holders, boolean available) {}
+public record Holders(ContentId content, List<Holder> holders, boolean available, boolean agentless) {}

@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.List;
 
 /** Holders as they travel: each map is base64url, and its length is known from the content id alone. */
-record HoldersBody(List<Entry> holders, boolean available, String site) {
+record HoldersBody(List<Entry> holders, boolean available, String site, Boolean agentless) {
     record Entry(PeerName name, PeerKey key, List<PeerEndpoint> addresses, boolean complete, int held, String map) {}
 
     /** Holders whose map is not one of this content are left out: nothing can be asked of them. */
@@ -25,7 +25,7 @@ record HoldersBody(List<Entry> holders, boolean available, String site) {
                 continue;
             }
         }
-        return new Holders(content, List.copyOf(read), available);
+        return new Holders(content, List.copyOf(read), available, Boolean.TRUE.equals(agentless));
     }
 
     private static ChunkSet chunks(int chunkCount, Entry entry) {

@@ -11,6 +11,7 @@ import java.util.List;
  * @param sha1 the owner's claim, or null
  * @param online whether the owner is online
  * @param addresses the owner's; empty for readers that are not signed in
+ * @param agentless whether the owner has no key, and so no agent that serves the file
  */
 public record Offer(
         String name,
@@ -19,11 +20,13 @@ public record Offer(
         String sha1,
         boolean online,
         Instant offeredAt,
-        List<PeerEndpoint> addresses) {
+        List<PeerEndpoint> addresses,
+        Boolean agentless) {
     public Offer {
         Required.field("name", name);
         Required.field("owner", owner);
         Required.field("content", content);
         addresses = addresses == null ? List.of() : List.copyOf(addresses);
+        agentless = Boolean.TRUE.equals(agentless);
     }
 }

@@ -31,10 +31,10 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
     private static final Duration LINK_LIFETIME = Duration.ofHours(1);
 
     /** An offer, without the owner's address. */
-    record OfferedFile(String name, String owner, String content, long size) {
+    record OfferedFile(String name, String owner, String content, long size, boolean agentless) {
         static List<OfferedFile> of(List<FileRow> rows) {
             return rows.stream()
-                    .map(row -> new OfferedFile(row.name(), row.owner(), row.content(), row.size()))
+                    .map(row -> new OfferedFile(row.name(), row.owner(), row.content(), row.size(), row.agentless()))
                     .toList();
         }
     }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.TrackerProblems;
 import dev.fileswarm.agent.tracker.Offer;
@@ -16,6 +17,7 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -51,8 +53,15 @@ public final class OfferedFiles {
     SortedMap<String, Set<ContentId>> list() throws AgentException {
         return TrackerProblems.explaining(() ->
                 Page.all(after -> tracker.offers(OfferFilter.ALL, after, Page.MAX_LIMIT)).stream()
+                        .map(FileRow::of)
                         .collect(Collectors.groupingBy(
-                                Offer::name, TreeMap::new, Collectors.mapping(Offer::content, Collectors.toSet()))));
+                                FileRow::name,
+                                TreeMap::new,
+                                Collectors.collectingAndThen(Collectors.toList(), OfferedFiles::contentsOf))));
+    }
+
+    private static Set<ContentId> contentsOf(List<FileRow> namesakes) {
+        return FileRow.preferServed(namesakes).stream().map(FileRow::contentId).collect(Collectors.toSet());
     }
 
     private File lookUp(String word) throws AgentException, IOException {
@@ -76,22 +85,25 @@ public final class OfferedFiles {
     }
 
     private List<File> byName(String word) throws TrackerException {
+        List<FileRow> rows = new ArrayList<>();
         for (String name : namesFor(word)) {
             List<Offer> offers =
                     Page.all(after -> tracker.offers(OfferFilter.named(name, null), after, Page.MAX_LIMIT));
-            if (offers.isEmpty()) continue;
-            return offers.stream()
-                    .map(offer -> new File(offer.content(), offer.name(), false))
-                    .toList();
+            offers.forEach(offer -> rows.add(FileRow.of(offer)));
+            if (!rows.stream().allMatch(FileRow::agentless)) break;
         }
-        return List.of();
+        return FileRow.preferServed(rows).stream()
+                .map(row -> new File(row.contentId(), row.name(), false))
+                .toList();
     }
 
     private List<File> lastSeen(String word) throws AgentException, IOException {
         List<String> names = namesFor(word);
         boolean mayBeId = ContentId.looksLikePrefix(word);
-        return people.table().rows().stream()
+        List<FileRow> rows = people.table().rows().stream()
                 .filter(row -> names.contains(row.name()) || (mayBeId && isIdOf(word, row.contentId())))
+                .toList();
+        return FileRow.preferServed(rows).stream()
                 .map(row -> new File(row.contentId(), row.name(), true))
                 .toList();
     }

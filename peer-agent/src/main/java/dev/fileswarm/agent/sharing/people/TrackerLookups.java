@@ -131,7 +131,10 @@ public final class TrackerLookups implements LookupService {
     }
 
     private static String wholeId(String text) throws AgentException {
-        return UserInput.parse(() -> ContentId.parse(text).toString(), ErrorCode.BAD_CONTENT_ID, "copy the whole id");
+        return UserInput.parse(
+                () -> ContentId.parse(text).toString(),
+                ErrorCode.BAD_CONTENT_ID,
+                Advice.of("copy the whole id, or print it with: ").command("id FILE"));
     }
 
     private void addByName(Map<String, OfferedFile> found, String text, @Nullable String owner)
@@ -141,13 +144,14 @@ public final class TrackerLookups implements LookupService {
         } catch (StoreException e) {
             return; // no file can have this name
         }
+        List<FileRow> rows = new ArrayList<>();
         for (String name : Spellings.of(text)) {
-            for (FileRow row : offers(OfferFilter.named(name, peer(owner)), Integer.MAX_VALUE)
-                    .rows()) {
-                found.put(row.content(), new OfferedFile(row.content(), name, false));
-            }
-            if (!found.isEmpty()) return;
+            rows.addAll(offers(OfferFilter.named(name, peer(owner)), Integer.MAX_VALUE)
+                    .rows());
+            if (!rows.stream().allMatch(FileRow::agentless)) break;
         }
+        for (FileRow row : FileRow.preferServed(rows))
+            found.put(row.content(), new OfferedFile(row.content(), row.name(), false));
     }
 
     private void addByPrefix(Map<String, OfferedFile> found, String prefix) throws AgentException, IOException {
@@ -163,11 +167,15 @@ public final class TrackerLookups implements LookupService {
         List<String> names = Spellings.of(text);
         String digits = text.toLowerCase(Locale.ROOT);
         boolean isPrefix = ContentId.looksLikePrefix(digits);
-        for (FileRow row : cache.read().map(TableFile.Seen::rows).orElse(List.of())) {
-            if (owner != null && !owner.equalsIgnoreCase(row.owner())) continue;
+        List<FileRow> matches = cache.read().map(TableFile.Seen::rows).orElse(List.of()).stream()
+                .filter(row -> owner == null || owner.equalsIgnoreCase(row.owner()))
+                .filter(row ->
+                        names.contains(row.name()) || (isPrefix && row.content().startsWith(digits)))
+                .toList();
+        for (FileRow row : FileRow.preferServed(matches)) {
             OfferedFile file = new OfferedFile(row.content(), row.name(), true);
             if (names.contains(row.name())) found.put(row.content(), file);
-            else if (isPrefix && row.content().startsWith(digits)) found.putIfAbsent(row.content(), file);
+            else found.putIfAbsent(row.content(), file);
         }
     }
 

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -154,10 +155,16 @@ final class Operands {
                     .rows();
         }
         Map<String, Set<ContentId>> matches = new TreeMap<>();
+        Set<String> agentlessOwners = new TreeSet<>();
         for (FileRow offer : onlineOffers) {
-            if (pattern.matches(offer.name()))
-                matches.computeIfAbsent(offer.name(), _ -> new HashSet<>()).add(offer.contentId());
+            if (!pattern.matches(offer.name())) continue;
+            if (offer.agentless()) agentlessOwners.add(offer.owner());
+            else matches.computeIfAbsent(offer.name(), _ -> new HashSet<>()).add(offer.contentId());
         }
+        if (!agentlessOwners.isEmpty())
+            invocation
+                    .output()
+                    .note("skipping the offers of " + String.join(", ", agentlessOwners) + ": no agent serves them");
         if (matches.isEmpty()) {
             throw CommandFailure.notFound(
                     "file-not-found",

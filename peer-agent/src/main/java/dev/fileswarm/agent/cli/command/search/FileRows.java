@@ -12,6 +12,7 @@ import java.util.Map;
 final class FileRows {
 
     private static final int MIN_SHOWN_DIGITS = 12;
+    private static final int MAX_NAMED_OWNERS = 3;
 
     private FileRows() {}
 
@@ -21,9 +22,21 @@ final class FileRows {
     }
 
     /** Shows the rows, with as many digits of each id as tell it from the others. */
-    static void addAll(Table table, List<FileRow> rows) {
+    static void addAll(Output output, Table table, List<FileRow> rows) {
         int digits = shownDigits(rows);
-        rows.forEach(row -> add(table, row, digits));
+        rows.forEach(row -> add(output, table, row, digits));
+    }
+
+    /** Explains the offers that no agent serves. */
+    static void noteAgentless(Output output, List<FileRow> rows) {
+        List<String> owners = rows.stream()
+                .filter(FileRow::agentless)
+                .map(FileRow::owner)
+                .distinct()
+                .toList();
+        if (owners.isEmpty()) return;
+        String whose = owners.size() > MAX_NAMED_OWNERS ? owners.size() + " owners" : String.join(", ", owners);
+        output.note("no agent serves the offers of " + whose + ": they were made through the REST API");
     }
 
     private static int shownDigits(List<FileRow> rows) {
@@ -39,7 +52,7 @@ final class FileRows {
         return digits;
     }
 
-    private static void add(Table table, FileRow row, int digits) {
+    private static void add(Output output, Table table, FileRow row, int digits) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("file", row.name());
         fields.put("owner", row.owner());
@@ -49,10 +62,11 @@ final class FileRows {
         fields.put("content", row.content());
         fields.put("online", row.online());
         if (row.sha1() != null) fields.put("sha1", row.sha1());
+        if (row.agentless()) fields.put("agentless", true);
         table.add(
                 fields,
                 row.name(),
-                row.owner(),
+                row.agentless() && output.isForPerson() ? row.owner() + " (no agent)" : row.owner(),
                 row.host() == null ? "-" : row.host(),
                 row.port() == 0 ? "-" : Integer.toString(row.port()),
                 Sizes.of(row.size()),

@@ -73,7 +73,7 @@ public final class ListCommand extends Command {
         if (!hasArtifacts || !found.rows().isEmpty())
             show(
                     found.rows(),
-                    output().wording("no online peer offers any files", "no files are offered by anybody online"));
+                    output().wording("no online machine offers any files", "no files are offered by anybody online"));
         if (found.rows().isEmpty()) ArtifactRows.noteOmitted(this, artifacts, null, null, _ -> true);
         // A running agent keeps the list itself, but one that has just started has none yet.
         if (!member().lookups().ranInAgent() || !Files.exists(home().tableFile())) keep(found);
@@ -146,7 +146,8 @@ public final class ListCommand extends Command {
 
     private void show(List<FileRow> rows, String whenEmpty) {
         Table table = FileRows.table(output());
-        FileRows.addAll(table, rows);
+        FileRows.addAll(output(), table, rows);
         table.print(whenEmpty);
+        FileRows.noteAgentless(output(), rows);
     }
 }

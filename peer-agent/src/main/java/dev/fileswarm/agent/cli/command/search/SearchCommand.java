@@ -82,8 +82,9 @@ public final class SearchCommand extends Command implements Lacking {
         boolean hasArtifacts = ArtifactRows.show(
                 this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
         Table table = FileRows.table(output());
-        FileRows.addAll(table, found.rows());
+        FileRows.addAll(output(), table, found.rows());
         if (!hasArtifacts || table.size() > 0) table.print("no file matches");
+        FileRows.noteAgentless(output(), found.rows());
         if (found.rows().isEmpty())
             ArtifactRows.noteOmitted(
                     this, artifacts, filter.words(), filter.owner(), version -> matches(version, filter));

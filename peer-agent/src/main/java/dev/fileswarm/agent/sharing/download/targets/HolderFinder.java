@@ -10,6 +10,7 @@ import dev.fileswarm.agent.swarm.download.engine.SourceFinder;
 import dev.fileswarm.agent.swarm.download.engine.SourcesUnavailableException;
 import dev.fileswarm.agent.tracker.Fetcher;
 import dev.fileswarm.agent.tracker.Holder;
+import dev.fileswarm.agent.tracker.Holders;
 import dev.fileswarm.agent.tracker.NeighborClient;
 import dev.fileswarm.agent.tracker.PeerEndpoint;
 import dev.fileswarm.agent.tracker.PeerInfo;
@@ -81,8 +82,12 @@ public final class HolderFinder implements SourceFinder {
         Thread.ofVirtual().name("fileswarm-fetchers").start(fetchers);
         try {
             Map<PeerName, Source> found = new LinkedHashMap<>();
-            for (Holder holder :
-                    tracker.holders(content, named(missing), MAX_HOLDERS).holders())
+            Holders answer = tracker.holders(content, named(missing), MAX_HOLDERS);
+            if (answer.agentless())
+                throw new SourcesUnavailableException.NotServed(
+                        "no agent serves this offer, which was made through the REST API;"
+                                + " a machine that has the file must offer it");
+            for (Holder holder : answer.holders())
                 found.put(holder.name(), source(holder.name(), holder.key(), holder.addresses(), true));
             for (Fetcher fetcher : told(fetchers))
                 found.putIfAbsent(fetcher.name(), source(fetcher.name(), fetcher.key(), fetcher.addresses(), false));

@@ -134,6 +134,10 @@ final class Download {
         if (state.isEnd()) return;
         switch (event) {
             case DownloadEvent.SourcesFound found -> siteSearch.found(found, nowNanos);
+            case DownloadEvent.NotServed notServed -> {
+                siteSearch.found(new DownloadEvent.SourcesFound(List.of()), nowNanos);
+                sources.notServed(notServed.why());
+            }
             case DownloadEvent.SourcesUnavailable unavailable -> sources.unavailable(unavailable.why(), nowNanos);
             case DownloadEvent.DialFailed failed -> peers.dialFailed(failed, nowNanos);
             case DownloadEvent.OfPeer ofPeer -> onPeer(ofPeer, nowNanos);

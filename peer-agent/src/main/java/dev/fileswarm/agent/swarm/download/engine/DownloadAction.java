@@ -10,7 +10,7 @@ import java.util.BitSet;
 
 /** Something that a {@link Download} wants done. */
 sealed interface DownloadAction {
-    /** Answered by SourcesFound or SourcesUnavailable. */
+    /** Answered by SourcesFound, NotServed or SourcesUnavailable. */
     record FindSources(ChunkSet missing) implements DownloadAction {}
 
     /** Answered by Linked or DialFailed. */

@@ -26,6 +26,8 @@ sealed interface DownloadEvent {
         }
     }
 
+    record NotServed(String why) implements DownloadEvent {}
+
     record SourcesUnavailable(String why) implements DownloadEvent {}
 
     record DialFailed(PeerName peer, DialFailedException.Kind kind, String why) implements DownloadEvent {}

@@ -91,6 +91,8 @@ final class Errands {
             List<Source> found = finder.find(content, missing);
             return new DownloadEvent.SourcesFound(
                     found, query.flatMap(asked -> finder.findNeighbors(content, asked, startedAt, found)));
+        } catch (SourcesUnavailableException.NotServed e) {
+            return new DownloadEvent.NotServed(e.getMessage());
         } catch (SourcesUnavailableException e) {
             return new DownloadEvent.SourcesUnavailable(e.getMessage());
         } catch (InterruptedException e) {

@@ -13,7 +13,7 @@ public interface SourceFinder {
     /**
      * Online peers, other than this one, that hold some of the missing chunks: a bounded, useful sample.
      *
-     * @throws SourcesUnavailableException if nobody can be asked right now
+     * @throws SourcesUnavailableException if nobody can be asked right now, or no agent serves the content
      */
     List<Source> find(ContentId content, ChunkSet missing) throws SourcesUnavailableException, InterruptedException;
 

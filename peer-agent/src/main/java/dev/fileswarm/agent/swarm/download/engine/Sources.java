@@ -85,6 +85,7 @@ final class Sources {
     private final DialPace dialPace;
     private final FindPause findPause;
     private String trackerTrouble = "";
+    private String whyNotServed = "";
     private int answers;
 
     /** Null for a machine without a site. */
@@ -104,6 +105,7 @@ final class Sources {
                 .filter(this::isWorthDialling)
                 .anyMatch(name -> !candidates.containsKey(name) && !linked.contains(name));
         trackerTrouble = "";
+        whyNotServed = "";
         findPause.answered(linked.size(), isNews, nowNanos);
         answers++;
         Set<PeerName> online = new HashSet<>();
@@ -135,6 +137,11 @@ final class Sources {
 
     Set<PeerName> linkedNames() {
         return Set.copyOf(linked);
+    }
+
+    /** Records why the tracker's last answer had no source. */
+    void notServed(String why) {
+        whyNotServed = why;
     }
 
     void unavailable(String why, long nowNanos) {
@@ -368,6 +375,7 @@ final class Sources {
     /** Why nobody is linked, for people. */
     String whyNobody() {
         if (!trackerTrouble.isEmpty()) return trackerTrouble;
+        if (!whyNotServed.isEmpty()) return whyNotServed;
         if (only.isPresent() && candidates.isEmpty()) return only.get() + " is not online, or does not offer it";
         return candidates.values().stream()
                 .filter(candidate -> !linked.contains(candidate.source.name()))
