@@ -9,7 +9,7 @@ import { Store } from '/kit/store.js';
 /** @typedef {{peers: number, peersOnline: number, offers: number, offeredBytesOnline: number, truncated: boolean, operator: boolean, store: StoreStatus}} Overview */
 /** @typedef {{name: string, online: boolean, lastSeenAt: string, registeredAt: string, addresses?: {host: string, tcpPort: number}[]}} Peer */
 /** @typedef {{name: string, bannedAt: string}} Ban */
-/** @typedef {{name: string, owner: string, content: string, size: number, online: boolean, offeredAt: string}} Offer */
+/** @typedef {{name: string, owner: string, content: string, size: number, online: boolean, agentless?: boolean, offeredAt: string}} Offer */
 /** @typedef {{holders: number, completeHolders: number}} Content */
 /** @typedef {{number: number, size: number, files: number, time: string, message: string, completeCopies: number}} Version */
 /** @typedef {{name: string, version: Version}} Tag */

@@ -31,7 +31,7 @@ const SECTIONS = [
   { label: 'Artifacts', icon: 'package', path: 'artifacts' },
   { label: 'Files', icon: 'file', path: 'files' },
   { label: 'Mirrors', icon: 'download', path: 'mirrors' },
-  { label: 'Members', icon: 'people', path: 'members' },
+  { label: 'Machines', icon: 'machine', path: 'members' },
   { label: 'Audit', icon: 'clock', path: 'audit' },
 ];
 

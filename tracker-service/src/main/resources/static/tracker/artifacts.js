@@ -78,7 +78,7 @@ export function ArtifactsView() {
   const empty = q
     ? html`<${Empty} title="No artifact matches">Search matches the beginnings of words. Try fewer or shorter words.<//>`
     : html`<${Empty} icon="package" title="No artifacts yet">
-        An artifact is a folder with versions. Push one from any member.<${Command} text="fileswarm push FOLDER" />
+        An artifact is a folder with versions. Push one from any machine.<${Command} text="fileswarm push FOLDER" />
       <//>`;
   return html`
     <${ViewHeader} title="Artifacts" />

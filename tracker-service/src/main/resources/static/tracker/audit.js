@@ -29,7 +29,7 @@ export function AuditView() {
   const { params } = useRoute();
   const name = params.get('name') ?? '';
   return html`
-    <${ViewHeader} title="Audit log" subtitle="Changes to members and artifacts, newest first." />
+    <${ViewHeader} title="Audit log" subtitle="Changes to machines and artifacts, newest first." />
     <div class="toolbar">
       <${SearchField} label="Whole name of a machine" value=${name} onSearch=${(/** @type {string} */ text) => setParams({ name: text })} />
       <${Filter} param="action" label="Action" values=${[...MEMBER_ACTIONS, ...ARTIFACT_ACTIONS]} />

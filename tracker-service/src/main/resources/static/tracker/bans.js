@@ -36,7 +36,7 @@ export function Bans({ q }) {
   ];
   const empty = html`<${Empty} icon="ban" title=${q ? 'No ban matches' : 'Nobody is banned'}>A banned key cannot sign in or download.<//>`;
   const add = html`<${FormButton} title="Ban by name" icon="ban" action="Continue" onSubmit=${banByName}>
-    <p class="muted">This also works for a member that has already left.</p>
+    <p class="muted">This also works for a machine that has already left.</p>
     <label class="field">Name<input name="name" required autocomplete="off" /></label>
   <//>`;
   return html`

@@ -37,9 +37,9 @@ const COLUMNS = [
   {
     key: 'owner',
     label: 'Owner',
-    width: '1fr',
+    width: '1.5fr',
     sort: (offer) => offer.owner,
-    render: (offer) => html`${offer.owner}${!offer.online && html` <span class="muted">(offline)</span>`}`,
+    render: (offer) => html`<${Owner} offer=${offer} />`,
   },
   {
     key: 'offered',
@@ -66,7 +66,7 @@ export function FilesView() {
   `;
   const empty = q
     ? html`<${Empty} title="No file matches">Search matches the beginnings of words. Try fewer or shorter words.<//>`
-    : html`<${Empty} icon="file" title="No files yet">Offer one from any member.<${Command} text="fileswarm offer FILE" /><//>`;
+    : html`<${Empty} icon="file" title="No files yet">Offer one from any machine.<${Command} text="fileswarm offer FILE" /><//>`;
   return html`
     <${ViewHeader} title="Files" />
     <div class="toolbar">
@@ -84,6 +84,12 @@ export function FilesView() {
       />
     <//>
   `;
+}
+
+/** @param {{offer: Offer}} props */
+function Owner({ offer: { owner, online, agentless } }) {
+  if (agentless) return html`${owner} <span class="muted" title="Offered through the REST API. No agent serves this offer.">(no agent)</span>`;
+  return html`${owner}${!online && html` <span class="muted">(offline)</span>`}`;
 }
 
 /**

@@ -10,7 +10,7 @@ import { useSession } from './session.js';
 /** @import { Member, Peer } from './api.js' */
 
 export const MEMBER_SECTIONS = [
-  { label: 'Machines', path: 'members' },
+  { label: 'All machines', path: 'members' },
   { label: 'Groups', path: 'groups' },
   { label: 'Invitations', path: 'invitations' },
 ];
@@ -23,8 +23,8 @@ export function MembersHeader({ children }) {
   const [section] = useRoute().path;
   const tabs = MEMBER_SECTIONS.map(({ label, path }) => ({ label, href: href([path]), current: path === section }));
   return html`
-    <${ViewHeader} title="Members" subtitle=${!operator && 'Sign in as an operator to see details, and to invite, ban or remove machines.'}>${children}<//>
-    ${operator && html`<div class="sections"><${Tabs} label="Members" items=${tabs} /></div>`}
+    <${ViewHeader} title="Machines" subtitle=${!operator && 'Sign in as an operator to see details, and to invite, ban or remove machines.'}>${children}<//>
+    ${operator && html`<div class="sections"><${Tabs} label="Machines" items=${tabs} /></div>`}
   `;
 }
 

@@ -24,7 +24,7 @@ import { StateBadge, withHealth } from './states.js';
 /** @typedef {Partial<Report> & {tag: string}} Subscription */
 
 const REFRESH_MILLIS = 3_000;
-const CRUMBS = [{ label: 'Members', href: href(['members']) }];
+const CRUMBS = [{ label: 'Machines', href: href(['members']) }];
 
 /** @param {{name: string}} props */
 export function MemberView({ name }) {
@@ -76,7 +76,7 @@ function factsOf({ member, invitation, owns, writes }) {
     ['Free disk', freeDiskBytes === undefined ? 'Unknown' : size(freeDiskBytes)],
     ['Joined', moment(member.registeredAt) + (joinedFrom ? ` from ${joinedFrom}` : '')],
     invitation && ['Invitation', html`<a href=${href(['members'], { invitation: invitation.id })}>${invitation.id}</a> (${invitation.state})`],
-    member.ephemeral && ['Membership', 'Ephemeral'],
+    member.ephemeral && ['Lifetime', 'Ephemeral'],
     owns.length > 0 && ['Owns', links(owns)],
     writes.length > 0 && ['Writes', links(writes)],
     key && ['Key', html`<span class="mono">${key}</span>`],

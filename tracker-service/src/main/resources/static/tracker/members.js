@@ -105,7 +105,7 @@ export function MembersView() {
   return html`
     <${MembersHeader}>${operator && html`<${InviteButton} />`}<//>
     <div class="toolbar">
-      <${SearchField} label="Search members" value=${q} onSearch=${(/** @type {string} */ text) => setParams({ q: text })} />
+      <${SearchField} label="Search machines" value=${q} onSearch=${(/** @type {string} */ text) => setParams({ q: text })} />
       <${Tabs} label="Filter" items=${tabs} />
     </div>
     ${show === 'banned' ? html`<${Bans} q=${q} />` : html`<${operator ? MemberTable : PeerTable} list=${list} rows=${rows} />`}
@@ -157,7 +157,7 @@ function MemberTable({ list, rows }) {
     <div class="row">${filters.map((filter) => html`<${Filter} key=${filter.param} ...${filter} />`)}</div>
     <${Card} title=${title} actions=${names.length > 0 && groupActions} flush>
       <${ListTable}
-        label="Members"
+        label="Machines"
         list=${list}
         rows=${rows}
         rowKey=${nameOf}
@@ -184,7 +184,7 @@ function PeerTable({ list, rows }) {
   const empty = html`<${NoMachines} list=${list} />`;
   return html`
     <${Card} flush>
-      <${ListTable} label="Members" list=${list} rows=${peers} rowKey=${nameOf} columns=${columns} defaultSort=${{ key: 'name' }} empty=${empty} />
+      <${ListTable} label="Machines" list=${list} rows=${peers} rowKey=${nameOf} columns=${columns} defaultSort=${{ key: 'name' }} empty=${empty} />
     <//>
   `;
 }
@@ -193,5 +193,5 @@ function PeerTable({ list, rows }) {
 function NoMachines({ list }) {
   return list.items?.length
     ? html`<${Empty} title="No machine matches"><a href=${href(['members'])}>Clear the search and the filters</a><//>`
-    : html`<${Empty} icon="machine" title="No members yet">The <a href="#/">overview</a> shows how to add a machine.<//>`;
+    : html`<${Empty} icon="machine" title="No machines yet">The <a href="#/">overview</a> shows how to add a machine.<//>`;
 }

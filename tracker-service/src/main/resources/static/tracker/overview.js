@@ -26,7 +26,7 @@ export function OverviewView() {
   const facts = [
     ['Address', location.host],
     ['Version', tracker.version],
-    ['Access', tracker.open ? 'Open to anyone who can reach it' : 'Members only'],
+    ['Access', tracker.open ? 'Open to anyone who can reach it' : 'Invited machines only'],
     ['Automation', html`<a href="/swagger-ui.html">REST API</a>`],
   ];
   return html`
@@ -35,7 +35,7 @@ export function OverviewView() {
       <${Stat}
         label="Machines online"
         value=${number(overview.peersOnline)}
-        hint="of ${count(overview.peers, 'member')}"
+        hint="of ${count(overview.peers, 'machine')}"
         href=${href(['members'], { show: 'online' })}
       />
       <${RolloutsStat} rollouts=${rollouts.items} />

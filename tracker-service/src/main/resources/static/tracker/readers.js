@@ -32,7 +32,7 @@ export function Readers({ owner, name }) {
         The artifact is hidden from all others at once, and new versions are protected. Earlier versions, and files unchanged since, were public. Agents before 0.3.0 get no new version.
       <//>
     <//>`;
-    return html`<${Card} title="Readers" actions=${operator && button}><p class="muted">Every member can read this artifact.</p><//>`;
+    return html`<${Card} title="Readers" actions=${operator && button}><p class="muted">Every machine can read this artifact.</p><//>`;
   }
 
   /** @param {FormData} fields */
@@ -56,7 +56,7 @@ export function Readers({ owner, name }) {
   const button = html`<${FormButton} key="add" title="Add readers" action="Add" onSubmit=${add}>${field}<//>`;
   return html`<${Card} title=${html`Readers <${PrivateBadge} />`} actions=${operator && button}>
     ${data.readers.length > 0 && html`<div class="row">${data.readers.map(renderReader)}</div>`}
-    <p class="muted">The owner and the writers can always read it. Other members do not see that it exists.</p>
+    <p class="muted">The owner and the writers can always read it. Other machines do not see that it exists.</p>
   <//>`;
 }
 

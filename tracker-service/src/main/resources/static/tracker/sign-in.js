@@ -24,8 +24,8 @@ export function SignInView({ tracker, onSignIn }) {
   }
 
   const purpose = tracker.open
-    ? 'Operators can manage members, artifacts and rollouts, and read the audit log.'
-    : 'This tracker is for members only.';
+    ? 'Operators can manage machines, artifacts and rollouts, and read the audit log.'
+    : 'This tracker is for invited machines only.';
   return html`
     <div class="single-column stack">
       <${ViewHeader} title="Sign in" subtitle=${purpose} />

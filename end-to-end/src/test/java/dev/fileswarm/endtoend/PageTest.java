@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +84,10 @@ class PageTest {
         Path film = network.file(FILM, 20_000_000, 1);
         paula.run("offer", film.toString()).expect(0);
         browser.click("nav a", "Browse");
+        RestPeer script = RestPeer.register(network.trackerUrl(), "script");
+        script.offer(List.of("listed.txt"));
+        assertThat(browser.await(ROW, "listed.txt").getText()).contains("no agent", "None");
+        script.send("DELETE", "/peers/script", null);
         browser.await("input[type=search]").sendKeys("paula");
         browser.awaitUrl("?q=paula");
         browser.click(browser.await(ROW, FILM), "button[aria-label='Create link']");
@@ -213,7 +218,7 @@ class PageTest {
 
     private void talk() {
         paula.run("message", "pete", "have you <i>seen</i> it? 見ましたか").expect(0);
-        browser.click("nav a", "People");
+        browser.click("nav a", "Machines");
         browser.click(".contacts a", "1 new");
         browser.await(".composer input").sendKeys("got it", Keys.ENTER);
         browser.await(".message.is-own", "got it");

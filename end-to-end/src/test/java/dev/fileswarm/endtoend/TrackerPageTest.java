@@ -74,7 +74,7 @@ class TrackerPageTest {
 
         ann.run("offer", network.file("notes.txt", 2_048, 1).toString()).expect(0);
         browser.await(".stat", "2.0 KiB");
-        browser.click(".stat", "of 1 member");
+        browser.click(".stat", "of 1 machine");
         browser.await(ROW, "ann");
         assertThat(browser.url()).endsWith("#/members?show=online");
     }
@@ -93,7 +93,7 @@ class TrackerPageTest {
 
         browser.await("input[name=token]").clear();
         browser.await("input[name=token]").sendKeys(operatorToken, Keys.ENTER);
-        browser.await("h1", "Members");
+        browser.await("h1", "Machines");
         browser.reload();
         browser.await("button[aria-label='Ban ann']");
 
@@ -138,7 +138,8 @@ class TrackerPageTest {
                 .map(name -> name.substring(0, 8))
                 .containsExactly("report 9", "report 1", "report <");
         browser.await(ROW + "[aria-rowindex='3']", "No copy");
-        assertThat(browser.await(ROW, "One copy").getText()).contains(markup);
+        browser.await(ROW, "cid (no agent)");
+        assertThat(browser.await(ROW, "One copy").getText()).contains(markup).doesNotContain("no agent");
         browser.assertPresentable("files");
 
         browser.click("button[aria-label='Remove report 10']");

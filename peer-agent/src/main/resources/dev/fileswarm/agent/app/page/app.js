@@ -22,7 +22,7 @@ const SECTIONS = [
   { key: 'browse', label: 'Browse', icon: 'search' },
   { key: 'transfers', label: 'Transfers', icon: 'download' },
   { key: 'sharing', label: 'Sharing', icon: 'share' },
-  { key: 'people', label: 'People', icon: 'people' },
+  { key: 'people', label: 'Machines', icon: 'machine' },
   { key: 'settings', label: 'Settings', icon: 'settings' },
 ];
 

@@ -24,9 +24,9 @@ import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
  */
 
 /**
- * An artifact's latest version, or a file with all the peers that offer it under one name.
+ * An artifact's latest version, or a file with all the machines that offer it under one name. `agents` counts the owners that have an agent.
  *
- * @typedef {{key: string, name: string, owners: string[], content: string, size: number, version?: Version}} Row
+ * @typedef {{key: string, name: string, owners: string[], agents: number, content: string, size: number, version?: Version}} Row
  */
 
 const SEARCH_INTERVAL_MILLIS = 30_000;
@@ -40,7 +40,7 @@ const COLUMNS = [
     render: (row, isNarrow) =>
       row.version
         ? html`<${Name} icon=${row.version.attributes.private ? 'lock' : 'package'} text=${isNarrow ? row.key : row.name} to=${linkTo(row.version)}><span class="muted">v${row.version.number}${row.version.attributes.private && ', private'}</span><//>`
-        : html`<${Name} icon="file" text=${row.name} />`,
+        : html`<${Name} icon="file" text=${row.name}>${row.agents === 0 && html`<span class="muted" title="Offered through the REST API. No agent serves this offer.">no agent</span>`}<//>`,
   },
   { key: 'state', label: 'Status', width: '10.5rem', render: (row) => html`<${LocalState} content=${row.content} />` },
   { key: 'size', label: 'Size', width: '6rem', align: 'end', sort: (row) => row.size, render: (row) => size(row.size) },
@@ -51,11 +51,11 @@ const COLUMNS = [
     width: '8rem',
     align: 'end',
     from: 840,
-    sort: (row) => (row.version ? (row.version.completeCopies ?? 0) : copiesOf(row.content, row.owners.length)),
+    sort: (row) => (row.version ? (row.version.completeCopies ?? 0) : copiesOf(row.content, row.agents)),
     render: (row, isNarrow) =>
       row.version
         ? html`<${Copies} copies=${row.version.completeCopies} isNarrow=${isNarrow} />`
-        : html`<${FileCopies} content=${row.content} owners=${row.owners.length} isNarrow=${isNarrow} />`,
+        : html`<${FileCopies} content=${row.content} owners=${row.agents} isNarrow=${isNarrow} />`,
   },
   { key: 'actions', label: 'Actions', width: '7.5rem', actions: true, render: (row, isNarrow) => html`<${RowActions} row=${row} isNarrow=${isNarrow} />` },
 ];
@@ -153,18 +153,20 @@ function useTrackerSearch(words) {
  */
 function artifactRow(version) {
   const { owner, name, body } = version;
-  return { key: `${owner}/${name}`, name, owners: [owner], content: body, size: version.size, version };
+  return { key: `${owner}/${name}`, name, owners: [owner], agents: 1, content: body, size: version.size, version };
 }
 
 /** @param {OfferedFile[]} offers */
 function fileRows(offers) {
   /** @type {Map<string, Row>} */
   const rows = new Map();
-  for (const { name, owner, content, size: bytes } of offers) {
+  for (const { name, owner, content, size: bytes, agentless } of offers) {
     const key = `${content} ${name}`;
-    const row = rows.get(key);
-    if (!row) rows.set(key, { key, name, owners: [owner], content, size: bytes });
-    else if (!row.owners.includes(owner)) row.owners.push(owner);
+    const row = rows.get(key) ?? { key, name, owners: [], agents: 0, content, size: bytes };
+    rows.set(key, row);
+    if (row.owners.includes(owner)) continue;
+    row.owners.push(owner);
+    if (!agentless) row.agents++;
   }
   return [...rows.values()];
 }

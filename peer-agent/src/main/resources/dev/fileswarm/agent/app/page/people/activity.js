@@ -18,7 +18,7 @@ export function ActivityLog() {
   const { data, error, refresh } = usePoll((signal) => get('activity', signal), INTERVAL_MILLIS, []);
   if (!data) return html`<${Pending} what="the activity" error=${error} />`;
   if (data.length === 0) {
-    return html`<${Card}><${Empty} icon="clock" title="Nothing new">Peers that come and go, uploads and warnings appear here.<//><//>`;
+    return html`<${Card}><${Empty} icon="clock" title="Nothing new">Machines that come and go, uploads and warnings appear here.<//><//>`;
   }
   const clear = () => post('read', { numbers: data.map((entry) => entry.number) }).then(refresh);
   return html`<${Card} title="Recent activity" actions=${html`<${ActionButton} action=${clear}>Clear<//>`} flush>

@@ -28,7 +28,7 @@ const AT_END_PIXELS = 40;
 export function Conversation({ contact, refresh }) {
   if (!contact) {
     return html`<div class="conversation">
-      <${Empty} icon="message" title="No conversation is open">Choose a peer, or Everyone to write to all who are online.<//>
+      <${Empty} icon="message" title="No conversation is open">Choose a machine, or Everyone to write to all who are online.<//>
     </div>`;
   }
   return html`<section class="conversation" aria-label=${`Conversation with ${contact.name}`}>
@@ -105,7 +105,7 @@ function Messages({ contact: { key, messages }, refresh }) {
   return html`<div class="messages" role="log" aria-label="Messages" tabindex="0" ref=${log} onScroll=${onScroll}>
     ${messages.length === 0 &&
     html`<${Empty} icon="message" title="No messages yet">
-      ${key === EVERYONE ? 'A message here goes to every peer that is online.' : 'A peer that is offline gets your message when it is back.'}
+      ${key === EVERYONE ? 'A message here goes to every machine that is online.' : 'A machine that is offline gets your message when it is back.'}
     <//>`}
     ${messages.map(
       (message) => html`<div key=${message.id} class=${`message ${message.from === agent.status.name ? 'is-own' : ''}`}>
@@ -163,5 +163,5 @@ function confirmTracker(name) {
 
 /** @param {{recipients: number, withheld: number}} report */
 function reportBroadcast({ recipients, withheld }) {
-  toast(`Sent to ${count(recipients, 'peer')}.${withheld ? ` Withheld from ${withheld} that blocked you.` : ''}`);
+  toast(`Sent to ${count(recipients, 'machine')}.${withheld ? ` Withheld from ${withheld} that blocked you.` : ''}`);
 }

@@ -37,8 +37,8 @@ export function PeopleView({ tab, peer }) {
   ];
   const others = data?.online.filter((name) => name !== status.name);
   const header = html`
-    <${ViewHeader} title="People" subtitle=${others && `${count(others.length, 'other peer')} online`} />
-    <${Tabs} label="People" items=${tabs} />
+    <${ViewHeader} title="Machines" subtitle=${others && `${count(others.length, 'other machine')} online`} />
+    <${Tabs} label="Machines" items=${tabs} />
   `;
   if (showsActivity) return html`${header}<${ActivityLog} />`;
   if (!data) return html`${header}<${Pending} what="the conversations" error=${error} />`;
@@ -66,7 +66,7 @@ function Contacts({ contacts, open }) {
   }
   return html`<nav class="contacts" aria-label="Conversations">
     <form onSubmit=${openFirst}>
-      <input type="search" aria-label="Find a peer" placeholder="Find a peer" value=${typed} onInput=${(/** @type {any} */ event) => setTyped(event.target.value)} />
+      <input type="search" aria-label="Find a machine" placeholder="Find a machine" value=${typed} onInput=${(/** @type {any} */ event) => setTyped(event.target.value)} />
     </form>
     <ul>
       ${found.slice(0, MAX_LISTED).map((contact) => html`<${ContactLink} key=${contact.key} contact=${contact} isOpen=${contact === open} />`)}
@@ -94,7 +94,7 @@ function ContactLink({ contact, isOpen }) {
 }
 
 /**
- * Everyone first, then the conversations by their latest message, then the other peers by name.
+ * Everyone first, then the conversations by their latest message, then the other machines by name.
  *
  * @param {People} people
  * @param {string} self

@@ -23,7 +23,7 @@ export function OfferDialog({ onClose }) {
 function offerOutcome({ offered, alreadyOffered, refused }) {
   const others = [alreadyOffered && `${count(alreadyOffered, 'file')} already offered.`, refused && `${count(refused, 'file')} refused.`];
   return html`<${Notice} tone=${refused ? 'warning' : 'success'} title=${`Offered ${count(offered, 'file')}`}>
-    ${others.filter(Boolean).join(' ') || 'Peers find offered files while this agent runs.'}
+    ${others.filter(Boolean).join(' ') || 'Machines find offered files while this agent runs.'}
   <//>`;
 }
 
@@ -56,7 +56,7 @@ export function PushDialog({ onClose }) {
     ${nameProblem && html`<${Notice} tone="danger"><span class="wrap">${nameProblem}</span><//>`}
     <label class="field">Message (optional) <input name="message" value=${request.message} onInput=${edit} /></label>
     <label class="field">Readers (optional) <input name="readers" placeholder="@gpu, ben" spellcheck=${false} value=${request.readers} onInput=${edit} /></label>
-    <p class="muted">Naming readers makes the artifact private for good, and replaces those that it has. An artifact without readers is open to every member.</p>
+    <p class="muted">Naming readers makes the artifact private for good, and replaces those that it has. An artifact without readers is open to every machine.</p>
   <//>`;
 }
 

@@ -91,7 +91,7 @@ function Shared({ items, reload }) {
   const columns = useMemo(() => columnsFor(stopSharing), [items]);
 
   return html`
-    ${hasGateway && html`<${Notice}>The gateway's cache uses ${size(gatewayCacheBytes)}. Peers download from it too.<//>`}
+    ${hasGateway && html`<${Notice}>The gateway's cache uses ${size(gatewayCacheBytes)}. Machines download from it too.<//>`}
     <div class="toolbar">
       <${SearchField} label="Search shared files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
       ${chosen.length > 0 && html`<${ActionButton} icon="close" action=${() => stopSharing(chosen)}>Stop sharing ${chosen.length} selected<//>`}
@@ -128,7 +128,7 @@ function confirmWithdrawal(withdrawn, all) {
     (item) => !named.has(item) && item.origin !== 'snapshot' && folders.some((folder) => `${item.path}/`.startsWith(folder)),
   );
   const sentences = [
-    withdrawn.length === 1 && `Peers will no longer get ${withdrawn[0].name} from this machine.`,
+    withdrawn.length === 1 && `Machines will no longer get ${withdrawn[0].name} from this machine.`,
     below.length > 0 && `This includes ${count(below.length, 'other item')} in the same folder.`,
     withdrawn.some((item) => item.origin === 'snapshot')
       ? 'A snapshot is deleted, and may be the last copy of its version.'

@@ -22,8 +22,8 @@ const EXPLANATIONS = {
   'no-agent': () => ({ tone: 'neutral', title: 'Not started yet', text: 'It is left from an earlier run.', remedy: 'resume' }),
   failed: ({ why }) => ({ tone: 'danger', title: 'The download failed', text: sentence(why ?? 'no reason was given'), remedy: 'retry' }),
   naming: () => ({ tone: 'info', title: 'Finishing', text: 'All data has arrived and is being written to disk.' }),
-  reaching: ({ why }) => ({ tone: 'info', title: 'Starting', text: sentence(why ?? 'connecting to peers') }),
-  'no-manifest': () => ({ tone: 'info', title: 'Starting', text: 'Waiting for the chunk hashes from a peer.' }),
+  reaching: ({ why }) => ({ tone: 'info', title: 'Starting', text: sentence(why ?? 'connecting to machines') }),
+  'no-manifest': () => ({ tone: 'info', title: 'Starting', text: 'Waiting for the chunk hashes from a machine.' }),
   growing: () => ({ tone: 'info', title: 'No bottleneck yet', text: 'The rates are still being measured.' }),
   'tracker-away': ({ why }) => ({
     tone: 'warning',
@@ -32,19 +32,19 @@ const EXPLANATIONS = {
   }),
   'no-source': ({ why }) => ({
     tone: 'warning',
-    title: 'No peer with this content is reachable',
+    title: 'No machine with this content is reachable',
     text: `${why ? sentence(why) : ''} The download continues when one comes online.`,
     remedy: 'people',
   }),
   'no-holder': (bound) => ({
     tone: 'warning',
-    title: `No connected peer has ${count(bound.count, 'missing chunk')}`,
-    text: 'The download can finish when a peer with a complete copy comes online.',
+    title: `No connected machine has ${count(bound.count, 'missing chunk')}`,
+    text: 'The download can finish when a machine with a complete copy comes online.',
     remedy: 'people',
   }),
   silent: ({ peers, seconds }) => ({
     tone: 'warning',
-    title: 'The peers are not sending',
+    title: 'The machines are not sending',
     text: `Nothing has come from ${peers.join(', ')} for ${Math.round(seconds)} s. The agent is asking again and looking for others.`,
   }),
   'your-limit': (bound) => ({
@@ -76,7 +76,7 @@ const EXPLANATIONS = {
   link: (bound) => ({
     tone: 'info',
     title: `The link to ${bound.peers.join(', ')} is the bottleneck`,
-    text: `No other peer has the missing data, and this one sends ${rate(bound.bytesPerSecond)}.`,
+    text: `No other machine has the missing data, and this one sends ${rate(bound.bytesPerSecond)}.`,
   }),
   'site-line': (bound) => ({
     tone: 'info',
@@ -85,7 +85,7 @@ const EXPLANATIONS = {
   }),
   'everybody-busy': (bound) => ({
     tone: 'info',
-    title: 'The peers are sending as fast as they can',
+    title: 'The machines are sending as fast as they can',
     text: `Together they send ${rate(bound.bytesPerSecond)}. Their links are full, or this machine's is.`,
   }),
 };

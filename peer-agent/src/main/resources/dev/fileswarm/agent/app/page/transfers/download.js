@@ -88,7 +88,7 @@ function Sources({ sources, isFinished }) {
   const total = sources.reduce((sum, source) => sum + source.bytes, 0);
   /** @type {import('/kit/table.js').Column<Source>[]} */
   const columns = [
-    { key: 'peer', label: 'Peer', sort: (source) => source.peer, render: (source) => html`<${Name} icon="machine" text=${source.peer} />` },
+    { key: 'peer', label: 'Machine', sort: (source) => source.peer, render: (source) => html`<${Name} icon="machine" text=${source.peer} />` },
     {
       key: 'share',
       label: 'Share',
@@ -106,14 +106,14 @@ function Sources({ sources, isFinished }) {
     },
     { key: 'transport', label: 'Transport', width: '7rem', render: (source) => transportName(source.transports) },
   ];
-  return html`<${Card} title="Peers" flush>
+  return html`<${Card} title="Machines" flush>
     <${Table}
-      label="Peers"
+      label="Machines"
       rows=${sources}
       rowKey=${(/** @type {Source} */ source) => source.peer}
       columns=${isFinished ? columns.slice(0, -1) : columns}
       defaultSort=${{ key: 'peer' }}
-      empty=${html`<${Empty} icon="machine" title="No peers">Peers are listed here once they send data.<//>`}
+      empty=${html`<${Empty} icon="machine" title="No machines">Machines are listed here once they send data.<//>`}
     />
   <//>`;
 }

@@ -57,7 +57,7 @@ export function Uploads() {
       rowKey=${(/** @type {Row} */ row) => row.key}
       columns=${COLUMNS}
       empty=${html`<${Empty} icon="upload" title="No uploads">
-        Uploads appear when a peer downloads something that you <a href=${href(['sharing'])}>share</a>.
+        Uploads appear when a machine downloads something that you <a href=${href(['sharing'])}>share</a>.
       <//>`}
     />
   <//>`;
