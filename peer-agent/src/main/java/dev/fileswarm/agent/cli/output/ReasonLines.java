@@ -7,7 +7,7 @@ import dev.fileswarm.agent.base.text.WordWrap;
 import dev.fileswarm.protocol.rollout.Report;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,7 +58,7 @@ public final class ReasonLines {
                     .boxed()
                     .toList();
             if (errors.isEmpty()) return log.subList(log.size() - LOG_LINES, log.size());
-            SortedSet<Integer> kept = new TreeSet<>(List.of(errors.getLast(), log.size() - 1));
+            Set<Integer> kept = new TreeSet<>(List.of(errors.getLast(), log.size() - 1));
             errors.stream().limit(LOG_LINES - 2).forEach(kept::add);
             return kept.stream().map(log::get).toList();
         }

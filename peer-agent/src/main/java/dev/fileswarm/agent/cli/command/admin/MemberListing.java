@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.cli.output.Table;
@@ -100,7 +101,10 @@ final class MemberListing {
         details.owns().forEach(artifact -> field("owns", artifact));
         details.writes().forEach(artifact -> field("writes", artifact));
         machine.subscriptions().forEach(subscription -> field("subscribes", subscription));
-        details.reports().forEach(report -> field("last report", describe(report)));
+        for (Machine.Report report : details.reports()) {
+            String text = describe(report);
+            field("last report", output.wording(ReasonLines.cause(text), text));
+        }
         output.result(RecordFields.of(details));
     }
 
