@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param outsideLinks whether links that leave the tree are allowed
  * @param archive whether the machine only keeps and serves copies; {@code keep} then counts those beyond the tagged ones and the rollback targets
  * @param attachable whether other programs can attach to the folder, to hold a version and to judge a switch
- * @param server only in the process of {@code subscribe --run}, so it is never stored
+ * @param server runs only in the process of {@code subscribe --run}, and the subscription ends with that
  * @param noHardLinks whether each version has its own copy of every file
  */
 @NullMarked
@@ -136,6 +136,16 @@ public record Subscription(
     }
 
     public Subscription asAttachable() {
+        return attachableWith(onUpdate, check, server);
+    }
+
+    /** What the agent follows while another process attaches to run the hook, the check and the server. */
+    public Subscription forAttachedServer() {
+        return attachableWith(null, null, null);
+    }
+
+    private Subscription attachableWith(
+            @Nullable String onUpdate, @Nullable HealthCheck check, @Nullable ServerCommand server) {
         return new Subscription(
                 reference,
                 folder,

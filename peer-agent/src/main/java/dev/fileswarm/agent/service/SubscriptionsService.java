@@ -21,6 +21,15 @@ public interface SubscriptionsService {
      */
     Subscription unsubscribe(String referenceOrFolder) throws AgentException, IOException, InterruptedException;
 
+    /**
+     * Follows a subscription whose commands the caller runs, for as long as the caller holds the folder's lease in the home.
+     * It hides stored subscriptions that conflict with it, and needs no tracker.
+     */
+    void beginSupervised(Subscription subscription) throws AgentException, IOException, InterruptedException;
+
+    /** Ends such a subscription at once. Its unfinished download stays. */
+    void endSupervised(Subscription subscription) throws AgentException, IOException, InterruptedException;
+
     /** Tries the prefix of an archive with the agent's credentials, and fails unless it can be read. */
     BucketAccess checkBucket(BucketPath prefix) throws AgentException, IOException, InterruptedException;
 

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.fleet.metrics;
 
 import dev.fileswarm.agent.service.AbandonedFolder;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.GatewayUsage;
@@ -35,14 +34,17 @@ public final class AgentMetrics {
     private static final List<Integer> USUAL_STATUSES = List.of(200, 429, 500, 503);
 
     private final AgentService agent;
-    private final AgentMonitor monitor;
+    private final Supplier<Optional<GatewayUsage>> gatewayUsage;
     private final BooleanSupplier isOnline;
     private final Supplier<Optional<String>> siteName;
 
     public AgentMetrics(
-            AgentService agent, AgentMonitor monitor, BooleanSupplier isOnline, Supplier<Optional<String>> siteName) {
+            AgentService agent,
+            Supplier<Optional<GatewayUsage>> gatewayUsage,
+            BooleanSupplier isOnline,
+            Supplier<Optional<String>> siteName) {
         this.agent = agent;
-        this.monitor = monitor;
+        this.gatewayUsage = gatewayUsage;
         this.isOnline = isOnline;
         this.siteName = siteName;
     }
@@ -69,7 +71,7 @@ public final class AgentMetrics {
         List<MetricSnapshot> metrics = new ArrayList<>(ofAgent(agent.status(), agent.traffic()));
         metrics.addAll(ofSubscriptions(agent.subscriptions().list()));
         metrics.add(ofAbandoned(abandonedFolders()));
-        monitor.gatewayUsage().ifPresent(usage -> metrics.addAll(ofGateway(usage)));
+        gatewayUsage.get().ifPresent(usage -> metrics.addAll(ofGateway(usage)));
         return new MetricSnapshots(metrics);
     }
 

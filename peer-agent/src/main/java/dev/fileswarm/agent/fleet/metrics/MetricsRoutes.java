@@ -31,14 +31,21 @@ final class MetricsRoutes extends Handler.Abstract {
     private static final Answer HEALTHY = Answer.text(200, "healthy");
     private static final Answer STARTING = Answer.text(503, "waiting for the tracker");
 
-    /** Null before the agent runs. */
-    private final @Nullable AgentMetrics metrics;
+    private final MetricsServer.Source source;
+
+    /** Null unless this process runs a server beside the agent. */
+    private final @Nullable BooleanSupplier isServerReady;
 
     private final BooleanSupplier hasHome;
     private final boolean isOnLoopback;
 
-    MetricsRoutes(@Nullable AgentMetrics metrics, BooleanSupplier hasHome, boolean isOnLoopback) {
-        this.metrics = metrics;
+    MetricsRoutes(
+            MetricsServer.Source source,
+            @Nullable BooleanSupplier isServerReady,
+            BooleanSupplier hasHome,
+            boolean isOnLoopback) {
+        this.source = source;
+        this.isServerReady = isServerReady;
         this.hasHome = hasHome;
         this.isOnLoopback = isOnLoopback;
     }
@@ -73,7 +80,8 @@ final class MetricsRoutes extends Handler.Abstract {
     private Answer health(boolean includesFolders) throws AgentException, IOException {
         if (!hasHome.getAsBoolean()) return Answer.text(503, "the home has lost its key; restart the agent");
         if (!includesFolders) return HEALTHY;
-        if (metrics == null) return STARTING;
+        AgentMetrics metrics = source.find().orElse(null);
+        if (metrics == null) return withoutAgent();
         String blocked = metrics.abandonedFolders().stream()
                 .filter(AbandonedFolder::blocksSubscription)
                 .map(AbandonedFolder::describe)
@@ -82,7 +90,8 @@ final class MetricsRoutes extends Handler.Abstract {
     }
 
     private Answer scrape() throws AgentException, IOException {
-        if (metrics == null) return STARTING;
+        AgentMetrics metrics = source.find().orElse(null);
+        if (metrics == null) return withoutAgent();
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         PrometheusTextFormatWriter.create().write(text, metrics.collect());
         return new Answer(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toString(StandardCharsets.UTF_8));
@@ -90,10 +99,19 @@ final class MetricsRoutes extends Handler.Abstract {
 
     /** Leaves out the reasons, which can hold a hook's output. */
     private Answer readiness() throws AgentException, IOException {
-        if (metrics == null) return STARTING;
+        if (isServerReady != null)
+            return isServerReady.getAsBoolean()
+                    ? Answer.text(200, "ready")
+                    : Answer.text(503, "the server takes no requests");
+        AgentMetrics metrics = source.find().orElse(null);
+        if (metrics == null) return withoutAgent();
         String missing =
                 metrics.notReady().stream().map(MetricsRoutes::whyNotReady).collect(Collectors.joining("\n"));
         return missing.isEmpty() ? Answer.text(200, "ready") : Answer.text(503, missing);
+    }
+
+    private Answer withoutAgent() {
+        return isServerReady == null ? STARTING : Answer.text(503, "the agent is not running");
     }
 
     private static String whyNotReady(SubscriptionStatus status) {

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -22,6 +23,11 @@ public final class MetricsServer implements AutoCloseable {
     private static final int MAX_THREADS = 6;
     private static final int MAX_CONNECTIONS = 64;
 
+    /** Finds the metrics of the agent; empty while none runs. */
+    public interface Source {
+        Optional<AgentMetrics> find() throws AgentException, IOException;
+    }
+
     private final Server server;
     private final String url;
 
@@ -33,16 +39,23 @@ public final class MetricsServer implements AutoCloseable {
     /** Serves an agent, which is healthy while its home has {@code keyFile}. */
     public static MetricsServer start(InetSocketAddress address, AgentMetrics metrics, Path keyFile)
             throws AgentException {
-        return listen(address, metrics, () -> Files.exists(keyFile));
+        return listen(address, () -> Optional.of(metrics), null, () -> Files.exists(keyFile));
     }
 
     /** Serves a process that waits for its first tracker: it is healthy, but not ready. */
     public static MetricsServer startWithoutAgent(InetSocketAddress address) throws AgentException {
-        return listen(address, null, () -> true);
+        return listen(address, Optional::empty, null, () -> true);
+    }
+
+    /** Serves a process that runs a server beside the agent. Its health and its readiness do not depend on that agent. */
+    public static MetricsServer startBesideAgent(
+            InetSocketAddress address, Source source, BooleanSupplier isServerReady) throws AgentException {
+        return listen(address, source, isServerReady, () -> true);
     }
 
     private static MetricsServer listen(
-            InetSocketAddress address, @Nullable AgentMetrics metrics, BooleanSupplier hasHome) throws AgentException {
+            InetSocketAddress address, Source source, @Nullable BooleanSupplier isServerReady, BooleanSupplier hasHome)
+            throws AgentException {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 1);
         threads.setName("metrics");
         threads.setDaemon(true);
@@ -56,8 +69,8 @@ public final class MetricsServer implements AutoCloseable {
         connector.setPort(address.getPort());
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
-        server.setHandler(
-                new MetricsRoutes(metrics, hasHome, address.getAddress().isLoopbackAddress()));
+        server.setHandler(new MetricsRoutes(
+                source, isServerReady, hasHome, address.getAddress().isLoopbackAddress()));
         try {
             connector.open();
         } catch (IOException e) {
@@ -66,7 +79,9 @@ public final class MetricsServer implements AutoCloseable {
                     "port-unavailable",
                     "cannot serve metrics on " + host + " port " + address.getPort() + ": "
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
-                    "choose another with \"metrics-port\" and \"metrics-bind\" in config.toml");
+                    isServerReady != null
+                            ? "choose another --ready-port"
+                            : "choose another with \"metrics-port\" and \"metrics-bind\" in config.toml");
         }
         LifeCycle.start(server);
         return new MetricsServer(

@@ -9,10 +9,12 @@ import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.name.TagPattern;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -135,11 +137,20 @@ final class Followers {
         followers.put(key, worker);
     }
 
+    /** Stops the followers of some subscriptions until the next {@link #follow}, and keeps their unfinished downloads. */
+    synchronized void suspend(Predicate<Subscription> isSuspended) throws InterruptedException {
+        List<FolderWorker> suspended = all().stream()
+                .filter(follower -> isSuspended.test(follower.subscription()))
+                .toList();
+        subscriptions = new HashMap<>(subscriptions);
+        subscriptions.values().removeIf(isSuspended);
+        suspended.forEach(follower -> follower.activity().stop());
+        for (FolderWorker follower : suspended) follower.awaitStop();
+        followers.values().removeAll(suspended);
+    }
+
     /** Stops all followers, and keeps their unfinished downloads. */
     synchronized void close() throws InterruptedException {
-        subscriptions = Map.of();
-        all().forEach(follower -> follower.activity().stop());
-        for (FolderWorker follower : all()) follower.awaitStop();
-        followers.clear();
+        suspend(_ -> true);
     }
 }

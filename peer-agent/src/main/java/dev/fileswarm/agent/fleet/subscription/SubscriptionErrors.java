@@ -49,6 +49,13 @@ final class SubscriptionErrors {
                 "edit that file or command line, and restart the agent");
     }
 
+    static AgentException supervised(Subscription subscription) {
+        return new AgentException(
+                ErrorCode.SUBSCRIPTION_CONFLICT,
+                "a running subscribe --run keeps " + subscription.reference() + " in " + subscription.folder(),
+                "stop that command first");
+    }
+
     static AgentException conflict(Subscription existing) {
         return new AgentException(
                 ErrorCode.SUBSCRIPTION_CONFLICT,

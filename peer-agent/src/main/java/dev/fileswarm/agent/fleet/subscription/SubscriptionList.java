@@ -34,8 +34,11 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The subscriptions of a home: those from its settings, and those that commands have stored in {@code subscriptions.json}.
  * An entry of the settings hides a stored one with its pattern or its folder.
+ *
+ * @param supervised those of commands that run a server beside the agent; they also hide stored ones
  */
-public record SubscriptionList(List<Subscription> configured, List<Subscription> stored) {
+public record SubscriptionList(
+        List<Subscription> configured, List<Subscription> supervised, List<Subscription> stored) {
     private static final String FILE_NAME = "subscriptions.json";
     private static final int FORMAT = 1;
 
@@ -84,14 +87,19 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
 
     /** Reads the stored subscriptions. The file is replaced atomically, so an agent may be running. */
     public static SubscriptionList load(Path home, List<Subscription> configured) throws AgentException, IOException {
+        List<Subscription> supervised = SupervisorLease.activeIn(home).stream()
+                .filter(one -> SupervisorLease.of(home, one).isHeld()
+                        && configured.stream().noneMatch(one::conflictsWith))
+                .toList();
         Path file = home.resolve(FILE_NAME);
-        if (!Files.exists(file)) return new SubscriptionList(configured, List.of());
+        if (!Files.exists(file)) return new SubscriptionList(configured, supervised, List.of());
         String problem;
         try {
             Contents contents = JSON.readValue(Files.readAllBytes(file), Contents.class);
             if (contents != null && contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_STARTUP_CHECKS)
                 return new SubscriptionList(
                         configured,
+                        supervised,
                         Stream.of(contents.subscriptions(), contents.archives(), contents.pins())
                                 .flatMap(List::stream)
                                 .toList());
@@ -112,10 +120,10 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         PrivateFiles.write(home.resolve(FILE_NAME), JSON.writeValueAsString(Contents.of(stored)) + "\n");
     }
 
-    /** The subscriptions in effect, by reference. */
+    /** The subscriptions in effect, by reference, as the agent follows them. */
     public List<Subscription> all() {
         Stream<Subscription> visible = stored.stream().filter(own -> !isHidden(own));
-        return Stream.concat(configured.stream(), visible)
+        return Stream.concat(overriding(), visible)
                 .sorted(Comparator.comparing(Subscription::reference))
                 .toList();
     }
@@ -127,14 +135,47 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private boolean isHidden(Subscription own) {
-        return configured.stream().anyMatch(own::conflictsWith);
+    private Stream<Subscription> overriding() {
+        return Stream.concat(configured.stream(), supervised.stream().map(Subscription::forAttachedServer));
     }
 
-    /** The stored subscriptions that an entry of the settings hides. */
+    /** A supervised subscription as its command has given it. */
+    private Optional<Subscription> supervisedAs(Subscription followed) {
+        return supervised.stream()
+                .filter(one -> one.forAttachedServer().equals(followed))
+                .findFirst();
+    }
+
+    private void requireStored(Subscription followed) throws AgentException {
+        if (configured.contains(followed)) throw SubscriptionErrors.configured(followed);
+        if (supervisedAs(followed).isPresent()) throw SubscriptionErrors.supervised(followed);
+    }
+
+    /** Adds a supervised subscription, in place of the one with its folder. */
+    SubscriptionList withSupervised(Subscription added) throws AgentException {
+        SubscriptionList others = withoutSupervised(one -> one.folder().equals(added.folder()));
+        for (Subscription other : others.all()) {
+            if (other.conflictsWith(added)) others.requireStored(other);
+        }
+        return new SubscriptionList(
+                configured,
+                Stream.concat(others.supervised.stream(), Stream.of(added)).toList(),
+                stored);
+    }
+
+    SubscriptionList withoutSupervised(Predicate<Subscription> isRemoved) {
+        return new SubscriptionList(
+                configured, supervised.stream().filter(isRemoved.negate()).toList(), stored);
+    }
+
+    private boolean isHidden(Subscription own) {
+        return overriding().anyMatch(own::conflictsWith);
+    }
+
+    /** The stored subscriptions that an entry of the settings or a supervised one hides. */
     private List<Subscription> hiddenBy(Subscription subscription) {
         return stored.stream()
-                .filter(own -> configured.contains(subscription)
+                .filter(own -> overriding().anyMatch(subscription::equals)
                         && own.conflictsWith(subscription)
                         && !own.equals(subscription))
                 .toList();
@@ -145,7 +186,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         if (configured.contains(added)) return this;
         for (Subscription other : all()) {
             if (!other.conflictsWith(added)) continue;
-            if (configured.contains(other)) throw SubscriptionErrors.configured(other);
+            requireStored(other);
             boolean isReplaced =
                     other.folder().equals(added.folder()) && other.pattern().hasArtifactsOf(added.pattern());
             if (!isReplaced) throw SubscriptionErrors.conflict(other);
@@ -154,12 +195,13 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
             if (isHidden(hidden) && hidden.conflictsWith(added))
                 throw SubscriptionErrors.hidden(
                         hidden,
-                        configured.stream().anyMatch(other -> other.folder().equals(hidden.folder()))
+                        overriding().anyMatch(other -> other.folder().equals(hidden.folder()))
                                 ? hidden.reference()
                                 : hidden.folder());
         }
         return new SubscriptionList(
                 configured,
+                supervised,
                 Stream.concat(stored.stream().filter(other -> !other.conflictsWith(added)), Stream.of(added))
                         .toList());
     }
@@ -167,6 +209,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
     SubscriptionList without(Subscription removed) {
         return new SubscriptionList(
                 configured,
+                supervised,
                 stored.stream().filter(other -> !other.equals(removed)).toList());
     }
 
@@ -175,7 +218,7 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
         List<Subscription> matches = matching(referenceOrFolder);
         if (matches.size() > 1) throw SubscriptionErrors.ambiguous(referenceOrFolder, matches);
         if (matches.isEmpty()) throw SubscriptionErrors.notFound(referenceOrFolder);
-        if (configured.contains(matches.getFirst())) throw SubscriptionErrors.configured(matches.getFirst());
+        requireStored(matches.getFirst());
         return matches.getFirst();
     }
 
@@ -227,10 +270,11 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
             List<Long> archivedVersions,
             List<Attachment> attachments,
             SubscriptionStatus.@Nullable Serving serving) {
-
+        // The restart of another process's server must not fail the readiness of this agent, which may run one too.
+        Optional<Subscription> given = supervisedAs(subscription);
         return new SubscriptionStatus(
-                subscription,
-                configured.contains(subscription),
+                given.orElse(subscription),
+                given.isPresent() || configured.contains(subscription),
                 subscription.pattern().of(name).toString(),
                 subscription.locationOf(name),
                 subscription.bucket().isPresent()
@@ -245,7 +289,9 @@ public record SubscriptionList(List<Subscription> configured, List<Subscription>
                 hiddenBy(subscription),
                 archivedVersions,
                 attachments,
-                serving);
+                given.isEmpty() || serving == null
+                        ? serving
+                        : new SubscriptionStatus.Serving(serving.health(), /* isReady= */ settled != null));
     }
 
     /** The status of a wildcard that covers nothing yet. */

@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,9 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
     private static final Logger log = LoggerFactory.getLogger(Subscriptions.class);
     private static final int MAX_DOWNLOADS = 4;
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(15);
+
+    /** The release of a lock is not announced. */
+    private static final Duration LEASE_INTERVAL = Duration.ofMillis(500);
 
     private final Path home;
     private final TrackerClient tracker;
@@ -60,6 +64,8 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
     private final SubscriptionStatuses statuses;
     private final FolderSettings folders;
     private final TrackerLoop sweeps;
+    private final Supervisors supervisors;
+    private final TrackerLoop leases;
     private final ChangeSignal stateChanges = new ChangeSignal();
 
     /** Changed under the lock of this object. */
@@ -120,6 +126,9 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
                 notices,
                 () -> followers.all().forEach(FolderWorker::reconsider));
         this.sweeps = new TrackerLoop("sweep abandoned folders", SWEEP_INTERVAL, new Semaphore(0), sweeper::sweep);
+        this.supervisors = new Supervisors(home, followers, Clock.system());
+        this.leases = new TrackerLoop(
+                "watch supervisors", LEASE_INTERVAL, new Semaphore(0), () -> dismiss(supervisors::hasExpired));
     }
 
     /** Starts to follow the subscriptions. A home that has never had one makes no call to the tracker. */
@@ -156,6 +165,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
     public synchronized void subscribe(Subscription subscription)
             throws AgentException, IOException, InterruptedException {
         requireOpen();
+        dismissKilled(subscription);
         SubscriptionList before = list;
         SubscriptionList after = before.with(subscription);
         if (subscription.pinsVersion()) {
@@ -191,6 +201,62 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
         loops.start();
     }
 
+    @Override
+    public synchronized void beginSupervised(Subscription subscription)
+            throws AgentException, IOException, InterruptedException {
+        requireOpen();
+        dismissKilled(subscription);
+        SubscriptionList after = list.withSupervised(subscription);
+        if (!isFollowing) change(list, null);
+        setUpFolder(subscription);
+        try {
+            if (!list.supervised().contains(subscription)) admit(subscription, after);
+        } finally {
+            loops.start();
+        }
+        if (SubscribedFolder.linkedVersion(subscription.folderPath()).isPresent()) return;
+        try {
+            sync.sync();
+            statuses.findHint(subscription.pattern());
+        } catch (TrackerException e) {
+            // The status has the reason, and the loop tries again.
+        }
+    }
+
+    @GuardedBy("this")
+    private void admit(Subscription subscription, SubscriptionList after)
+            throws AgentException, IOException, InterruptedException {
+        followers.suspend(subscription::conflictsWith);
+        for (Subscription former : list.supervised()) {
+            if (former.conflictsWith(subscription)) supervisors.dismiss(former);
+        }
+        try {
+            follow(after, supervisors.admit(subscription) ? subscription.forAttachedServer() : null);
+        } catch (AgentException | IOException e) {
+            supervisors.dismiss(subscription);
+            follow(after.withoutSupervised(subscription::equals), null);
+            throw e;
+        }
+    }
+
+    @Override
+    public void endSupervised(Subscription subscription) throws InterruptedException {
+        dismiss(subscription::equals);
+    }
+
+    private void dismissKilled(Subscription successor) throws InterruptedException {
+        dismiss(one -> one.conflictsWith(successor) && supervisors.isGone(one));
+    }
+
+    /** Ends some supervised subscriptions, and resumes those that they have hidden. */
+    private synchronized void dismiss(Predicate<Subscription> hasEnded) throws InterruptedException {
+        List<Subscription> ended = list.supervised().stream().filter(hasEnded).toList();
+        if (isClosed || ended.isEmpty()) return;
+        for (Subscription subscription : ended) supervisors.dismiss(subscription);
+        follow(list.withoutSupervised(ended::contains), null);
+        loops.start();
+    }
+
     private void setUpFolder(Subscription subscription) throws AgentException, IOException {
         SubscribedFolder.prepare(subscription);
         known.findInherited(subscription);
@@ -219,6 +285,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
     public synchronized Subscription unsubscribe(String referenceOrFolder)
             throws AgentException, IOException, InterruptedException {
         requireOpen();
+        if (isFollowing) dismiss(supervisors::isGone);
         Subscription removed = list.findStored(referenceOrFolder);
         if (isFollowing) {
             change(list.without(removed), null);
@@ -248,6 +315,8 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
 
     @GuardedBy("this")
     private void follow(SubscriptionList next, @Nullable Subscription retried) throws InterruptedException {
+        if (!isFollowing) supervisors.dismissAllBut(next.supervised());
+        if (!next.supervised().isEmpty()) leases.start();
         list = next;
         isFollowing = true;
         known.retain(next.all());
@@ -278,11 +347,14 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
     }
 
     @Override
-    public synchronized void close() {
-        isClosed = true;
+    public void close() {
+        synchronized (this) { // not for longer, since a round of the leases takes this lock
+            isClosed = true;
+        }
         boolean wasInterrupted = Thread.interrupted();
         try {
             followers.close();
+            leases.stop();
             sweeps.stop();
             loops.stop();
         } catch (InterruptedException e) {

@@ -115,7 +115,7 @@ public abstract class AgentCommand extends Command {
                 address,
                 new AgentMetrics(
                         agent,
-                        agent.monitor(),
+                        agent.monitor()::gatewayUsage,
                         agent::isOnline,
                         () -> agent.monitor().site().or(() -> configuredSite)),
                 home().keyFile());

@@ -94,8 +94,9 @@ final class StatusRows {
             notes.add(Advice.of(status.artifact() + ": kept " + left.folder() + " (" + Sizes.of(left.bytes()) + "): "
                     + left.reason()));
         for (Subscription hidden : status.hidden())
-            notes.add(Advice.of(status.subscription().reference() + " in config.toml hides the stored subscription to "
-                    + hidden.reference() + " in " + hidden.folder()));
+            notes.add(Advice.of(status.subscription().reference()
+                    + (status.subscription().server() == null ? " in config.toml" : " with --run")
+                    + " hides the stored subscription to " + hidden.reference() + " in " + hidden.folder()));
         return notes;
     }
 

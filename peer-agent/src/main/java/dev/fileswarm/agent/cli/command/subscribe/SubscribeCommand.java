@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.base.libc.FolderLock;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.WritesFolder;
@@ -17,6 +19,7 @@ import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.BucketAccess;
+import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
@@ -51,7 +54,7 @@ import picocli.CommandLine.Spec;
                     + " A version that the folder keeps needs no tracker.",
             "",
             "The hook, the check and the server run in DIR, and get FILESWARM_ARTIFACT, FILESWARM_TAG, FILESWARM_VERSION, FILESWARM_PREVIOUS_VERSION,"
-                    + " FILESWARM_PATH and FILESWARM_VERSION_PATH. If one fails in a switch, the former version is restored. --run implies --foreground.",
+                    + " FILESWARM_PATH and FILESWARM_VERSION_PATH. If one fails in a switch, the former version is restored. --run implies --foreground, unless the agent already runs.",
             "",
             "Examples:",
             "  fileswarm subscribe anna/model --into /srv/model --wait",
@@ -195,7 +198,7 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
             serving.requireRunnable(subscription.folderPath().resolve("current"), surroundings());
         if (runsAgent()) {
             if (subscription.bucket().isEmpty()) SubscribedFolder.prepare(subscription);
-            return runAgent(member().requireName().value(), null);
+            return foreground ? runAgent(member().requireName().value(), null) : runServer(subscription);
         }
         SubscriptionsService subscriptions = agent().subscriptions();
         Optional<BucketPath> bucket = subscription.bucket();
@@ -220,6 +223,23 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
         fields.put("artifacts", statuses.stream().map(StatusRows::fields).toList());
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    /** Runs the server beside the home's agent, or with an agent of its own if there is none. */
+    private ExitStatus runServer(Subscription subscription) throws IOException, AgentException, InterruptedException {
+        String name = member().requireName().value();
+        AttachedServer server = new AttachedServer(invocation(), subscription, readyPort);
+        while (true) {
+            try (FolderLock lease = server.awaitTurn().orElse(null)) {
+                if (lease == null) return runAgent(name, null);
+                requireNoStartOptions();
+                return server.run(agent());
+            } catch (AgentException e) {
+                // Another agent may have been starting at the same time, as after a boot.
+                if (!e.is(ErrorCode.HOME_IN_USE)
+                        || BackgroundAgent.running(home()).isEmpty()) throw e;
+            }
+        }
     }
 
     @Override

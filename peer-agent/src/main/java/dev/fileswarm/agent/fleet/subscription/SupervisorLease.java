@@ -1,0 +1,94 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import dev.fileswarm.agent.base.libc.FolderLock;
+import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.service.Subscription;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What a home knows about a {@code subscribe --run} beside its agent. The subscription lasts while that command holds the lock, so it
+ * outlives a restart of the agent, but not one of the machine.
+ *
+ * <pre>
+ * supervised/ID/             one for each subscribed folder; locked by the command
+ * supervised/ID/active.json  the subscription, written by the agent
+ * supervised/ID/ended.json   the same, after it has ended
+ * supervised/ID/current      the command's link to the version of its server
+ * </pre>
+ */
+public record SupervisorLease(Path path) {
+    /** The name under which the command attaches. */
+    public static final String CONSUMER_NAME = "server";
+
+    private static final Logger log = LoggerFactory.getLogger(SupervisorLease.class);
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final String PARENT = "supervised";
+    private static final String ACTIVE = "active.json";
+    private static final String ENDED = "ended.json";
+
+    public static SupervisorLease of(Path home, Subscription subscription) {
+        UUID id = UUID.nameUUIDFromBytes(subscription.folder().getBytes(StandardCharsets.UTF_8));
+        return new SupervisorLease(home.resolve(PARENT, id.toString()));
+    }
+
+    /** The subscriptions that no agent has ended yet, whether or not their commands still run. */
+    static List<Subscription> activeIn(Path home) throws IOException {
+        if (!Files.isDirectory(home.resolve(PARENT))) return List.of();
+        try (Stream<Path> leases = Files.list(home.resolve(PARENT))) {
+            return leases.flatMap(lease -> read(lease.resolve(ACTIVE)).stream()).toList();
+        }
+    }
+
+    public FolderLock tryAcquire() throws IOException {
+        PrivateFiles.createFolder(path);
+        return FolderLock.tryExclusive(path);
+    }
+
+    public boolean isHeld() {
+        try (FolderLock lock = FolderLock.tryShared(path)) {
+            return lock.state() == FolderLock.State.BUSY;
+        }
+    }
+
+    public Path link() {
+        return path.resolve("current");
+    }
+
+    /** Records the subscription, and returns whether its commands differ from those of the last one. */
+    boolean begin(Subscription next) throws IOException {
+        Subscription last =
+                read(path.resolve(ACTIVE)).or(() -> read(path.resolve(ENDED))).orElse(null);
+        PrivateFiles.write(path.resolve(ACTIVE), JSON.writeValueAsString(next) + "\n");
+        return last == null
+                || !Objects.equals(last.onUpdate(), next.onUpdate())
+                || !Objects.equals(last.check(), next.check())
+                || !Objects.equals(last.server(), next.server());
+    }
+
+    void end() throws IOException {
+        Files.move(path.resolve(ACTIVE), path.resolve(ENDED), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static Optional<Subscription> read(Path file) {
+        if (!Files.exists(file)) return Optional.empty();
+        try {
+            return Optional.ofNullable(JSON.readValue(Files.readAllBytes(file), Subscription.class));
+        } catch (IOException | JacksonException e) {
+            log.warn("cannot read {}: {}", file, e.getMessage());
+            return Optional.empty();
+        }
+    }
+}
