@@ -15,7 +15,7 @@ enum ModelServer {
 
     private final String tool;
 
-    /** Suffices for a start on a busy machine. A version that answers nonsense takes this long to fail. */
+    /** Suffices for a start on a busy machine. Without a startup check, a version that answers nonsense takes this long to fail. */
     final Duration startTimeout;
 
     /** What the server prints about a truncated file. */
@@ -44,6 +44,10 @@ enum ModelServer {
                 "OMP_NUM_THREADS=1 HF_HUB_OFFLINE=1 HF_HUB_DISABLE_TELEMETRY=1 HF_HUB_DISABLE_UPDATE_CHECK=1 "
                         + installedCommand(port);
         };
+    }
+
+    boolean hasStartupCheck() {
+        return this == LLAMA_SERVER;
     }
 
     private String installedCommand(int port) throws IOException {

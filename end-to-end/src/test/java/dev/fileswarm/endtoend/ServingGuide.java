@@ -20,6 +20,10 @@ final class ServingGuide {
                 .replace(PORT, String.valueOf(port));
     }
 
+    static String startupCheck(int port) throws IOException {
+        return find("--startup-check (http\\S+)").replace(PORT, String.valueOf(port));
+    }
+
     static String checkScript(int port) throws IOException {
         return find("(#!/bin/sh\n.*?)```").replace(PORT, String.valueOf(port));
     }

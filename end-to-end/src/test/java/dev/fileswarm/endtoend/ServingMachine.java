@@ -54,6 +54,7 @@ final class ServingMachine {
                 "--check=sh '" + check + "'",
                 "--hook-timeout=" + server.startTimeout.toSeconds() + "s",
                 "--stop-timeout=2s"));
+        if (server.hasStartupCheck()) arguments.add("--startup-check=" + ServingGuide.startupCheck(port));
         // A flood of output must not fill this JVM's heap.
         launcher = server.agentIn(home).through("sh", "-c", "exec \"$@\" >>\"$0\" 2>&1", log.toString());
         supervisor = launch();

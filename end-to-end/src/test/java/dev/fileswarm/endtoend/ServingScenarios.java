@@ -30,7 +30,7 @@ final class ServingScenarios {
     void nonsense_stops_at_the_canary() throws Exception {
         assertThat(stopsAtTheCanary("nonsense", () -> {}))
                 .as("the check's output")
-                .contains("text_completion");
+                .contains("text_completion", server.hasStartupCheck() ? "3 times in a row" : "--hook-timeout");
     }
 
     void a_crash_during_the_soak_stops_at_the_canary() throws Exception {
