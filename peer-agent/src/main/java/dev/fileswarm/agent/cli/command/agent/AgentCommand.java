@@ -101,11 +101,11 @@ public abstract class AgentCommand extends Command {
                     if (UntilStopped.run(agent, () -> agent.awaitOnline(ANSWER_LIMIT))) serve(agent, peer);
                 }
             }
+            say(peer + " is offline");
+            output().result(Map.of("name", peer));
         } finally {
             closed.countDown();
         }
-        say(peer + " is offline");
-        output().result(Map.of("name", peer));
         return ExitStatus.OK;
     }
 
