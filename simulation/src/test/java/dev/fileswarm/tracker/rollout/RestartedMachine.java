@@ -9,6 +9,7 @@ import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.rollout.SimulatedHost.Behavior;
 import dev.fileswarm.tracker.rollout.SimulatedHost.Fault;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -138,7 +139,7 @@ final class RestartedMachine {
                 new Behavior(
                         loadSeconds,
                         lifetimeSeconds,
-                        Fault.values()[random.nextInt(Fault.values().length)],
+                        List.of(Fault.values()).get(random.nextInt(Fault.values().length)),
                         random.nextBoolean()));
     }
 
