@@ -113,6 +113,8 @@ tests:
   - name: a backup is overdue by its own tracker's interval
     interval: 1m
     input_series:
+      - series: 'up{job="fileswarm-tracker"}'
+        values: 1x90
       - series: 'fileswarm_backup_timestamp_seconds{instance="hourly"}'
         values: 0x60 3660x29
       - series: 'fileswarm_backup_interval_seconds{instance="hourly"}'
@@ -134,6 +136,8 @@ tests:
   - name: only a quota that a request has recently come near raises an alert
     interval: 1m
     input_series:
+      - series: 'up{job="fileswarm-tracker"}'
+        values: 1x30
       - series: 'fileswarm_quota_warnings_total{quota="holdings-per-peer"}'
         values: 0x10 1x20
       - series: 'fileswarm_quota_warnings_total{quota="offers-per-peer"}'
@@ -143,3 +147,22 @@ tests:
         eval_time: 30m
         exp_samples:
           - { labels: '{quota="holdings-per-peer"}', value: 1 }
+
+  - name: a job that loses its last target raises an alert, and a replaced pod does not
+    interval: 1m
+    input_series:
+      - series: 'up{job="fileswarm-tracker",instance="old"}'
+        values: 1x9 stale
+      - series: 'up{job="fileswarm-tracker",instance="new"}'
+        values: _x12 1x10 stale
+      - series: 'up{job="fileswarm-agent"}'
+        values: 1x22 stale
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[20m])
+        eval_time: 20m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{alertname="FileswarmTrackerAbsent"}', value: 1 }
+          - { labels: '{alertname="FileswarmAgentsAbsent"}', value: 1 }

@@ -9,6 +9,13 @@ groups:
           severity: critical
         annotations:
           summary: 'The tracker at {{ $labels.instance }} does not answer.'
+      - alert: FileswarmTrackerAbsent
+        expr: absent(up{job="fileswarm-tracker"})
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Prometheus has no target in the job fileswarm-tracker.'
       - alert: FileswarmStoreDown
         expr: fileswarm_store_up == 0
         for: 2m
@@ -67,6 +74,14 @@ groups:
           severity: warning
         annotations:
           summary: 'The agent at {{ $labels.instance }} does not answer.'
+      # Scraping agents is optional, so this needs a target within the last day.
+      - alert: FileswarmAgentsAbsent
+        expr: absent(up{job="fileswarm-agent"}) unless absent_over_time(up{job="fileswarm-agent"}[1d])
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Prometheus has lost every target of the job fileswarm-agent.'
       - alert: FileswarmAgentDisconnected
         expr: fileswarm_agent_tracker_connected == 0
         for: 10m
