@@ -1,10 +1,13 @@
 package dev.fileswarm.agent.content.store;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,6 +16,9 @@ import org.jspecify.annotations.NullMarked;
 public final class Folders {
     /** The name of a home that a container keeps on its target's volume. It is never part of a tree. */
     public static final String VOLUME_HOME = ".fileswarm-home";
+
+    private static final Duration RELEASE_PAUSE = Duration.ofMillis(10);
+    private static final int MAX_RELEASE_PAUSES = 200;
 
     private Folders() {}
 
@@ -31,6 +37,19 @@ public final class Folders {
                 for (Path child : children) deleteRecursively(child);
             }
         }
-        Files.deleteIfExists(path);
+        deleteOnceReleased(path);
+    }
+
+    /** FUSE and NFS keep a deleted file under a hidden name until a moment after it was closed, so its folder is not yet empty. */
+    private static void deleteOnceReleased(Path path) throws IOException {
+        for (int pauses = 0; ; pauses++) {
+            try {
+                Files.deleteIfExists(path);
+                return;
+            } catch (DirectoryNotEmptyException e) {
+                if (pauses == MAX_RELEASE_PAUSES) throw e;
+                LockSupport.parkNanos(RELEASE_PAUSE.toNanos());
+            }
+        }
     }
 }

@@ -462,7 +462,7 @@ public final class PartFile implements AutoCloseable {
                     file) {
                 if (isFinished) return;
                 if (isGone) names.deleteMapAlone();
-                else if (held().isEmpty() && partial().isEmpty() && unchecked.isEmpty()) names.delete();
+                else if (held().isEmpty() && partial().isEmpty() && unchecked.isEmpty()) closeAndDelete();
                 else if (unchecked.isEmpty() && isHealthy()) flush(); // else the map says more than is known here
             } catch (IOException e) {
                 throw Failures.of(e, "close", names.data());
@@ -488,11 +488,17 @@ public final class PartFile implements AutoCloseable {
             try (map;
                     file) {
                 if (isGone) names.deleteMapAlone();
-                else names.delete();
+                else closeAndDelete();
             } catch (IOException e) {
                 throw Failures.of(e, "discard", names.data());
             }
         }
+    }
+
+    /** On FUSE and NFS, a folder cannot be deleted while a file in it is open. */
+    private void closeAndDelete() throws IOException {
+        file.close();
+        names.delete();
     }
 
     private void requireState(State required) {
