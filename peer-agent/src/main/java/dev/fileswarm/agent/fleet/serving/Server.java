@@ -48,7 +48,6 @@ final class Server {
     private @Nullable Process watchdog;
     private volatile @Nullable Process shell;
     private CapturedOutput output = new CapturedOutput();
-    private long startNanos;
 
     /** Fails if another supervisor uses the state folder. */
     Server(ServerCommand command, Path stateFolder) throws AgentException, IOException {
@@ -103,7 +102,7 @@ final class Server {
                     .redirectOutput(out.writeEnd())
                     .redirectError(err.writeEnd()));
             shell = started;
-            startNanos = System.nanoTime();
+
             watchdog = treeOf("watchdog", run).start(Watchdog.of(started, out, err, command.stopTimeout()));
         }
     }
@@ -131,10 +130,6 @@ final class Server {
     /** A noted port that the same server could not bind now. Call it between runs, since it binds each port for a moment. */
     OptionalInt busyPort() {
         return ports.findBusy();
-    }
-
-    Duration uptime() {
-        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     String outputTail() {
