@@ -6,10 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,23 +155,6 @@ class ChangingFleetTest {
 
     private Fileswarm.Result archive(String options) {
         return run("vault", "subscribe anna/* --archive " + options + " --into", into("vault"));
-    }
-
-    /** The next heartbeat comes 10 s after a download. A busy machine may be late too, so it gets several tries. */
-    @Test
-    void a_soak_ends_without_waiting_for_a_heartbeat() throws IOException {
-        AtomicInteger version = new AtomicInteger(1);
-        push(1, "app").expect(0);
-        pod("pod", ephemeralLink());
-        subscribe("pod").expect(0);
-
-        await().atMost(Fileswarm.TIMEOUT).untilAsserted(() -> {
-            push(version.incrementAndGet(), "app --canary 1 --soak 3s --wait").expect(0);
-            Instant switchedAt = Files.getLastModifiedTime(machines.resolve("pod/ran-v" + version))
-                    .toInstant();
-            assertThat(Duration.between(switchedAt, Instant.now()))
-                    .isBetween(Duration.ofSeconds(3), Duration.ofSeconds(7));
-        });
     }
 
     private String ephemeralLink() {

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
@@ -56,6 +57,21 @@ class RolloutEventsTest {
 
             rollout.report(web, "staged", "attempt", 1);
             client.await("assignment", event -> event.text("maySwitch").equals("true"));
+        }
+    }
+
+    @Test
+    void a_canary_is_asked_for_its_report_when_the_soak_is_over() {
+        try (EventClient client = listen(web, "")) {
+            TestRollout rollout = TestRollout.start(ann, MODEL, 1, Map.of("canary", "1", "soak", "1"));
+            client.await("assignment", event -> event.text("maySwitch").equals("true"));
+            rollout.report(web, "live", "liveVersion", 1);
+
+            Await.until("a second assignment", () -> client.all("assignment").size() > 1);
+            assertThat(rollout.read().text("phase")).isEqualTo("canary");
+            rollout.report(web, "live", "liveVersion", 1);
+
+            client.await("assignment", event -> event.text("phase").equals("released"));
         }
     }
 

@@ -2,9 +2,12 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.HealthCheck;
+import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.protocol.TrackerFeature;
@@ -13,6 +16,8 @@ import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +54,35 @@ class SubscriberHealthTest extends SubscriberFixture {
         Files.delete(crash);
         tracker.assign(APP, "canary", 1, true);
         assertThat(await(State.LIVE, 2).health()).contains(Health.healthy(2));
+    }
+
+    @Test
+    void a_soaking_canary_repeats_its_report_when_the_tracker_asks() throws Exception {
+        subscribe(2, null);
+        Strategy soak = new Strategy("1", false, null, false, 60);
+        agents.push(new PushRequest(
+                source.toString(),
+                "app",
+                "",
+                List.of(),
+                LinkPolicy.INSIDE_ONLY,
+                false,
+                false,
+                Map.of(),
+                false,
+                soak,
+                false,
+                false,
+                null));
+        tracker.assign(APP, "canary", 0, true);
+        awaitReport("live");
+        Map<String, Object> first = tracker.lastReport();
+        tracker.forgetPeers();
+
+        tracker.assign(APP, "canary", 0, true);
+
+        awaitReport("live");
+        assertThat(tracker.lastReport()).containsEntry("counter", first.get("counter"));
     }
 
     @Test
