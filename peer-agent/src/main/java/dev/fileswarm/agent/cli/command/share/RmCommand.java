@@ -72,17 +72,20 @@ public final class RmCommand extends Command {
 
     /** Rewords the failure if the argument is the name or path of a file that this machine offers. */
     private void requireNotOffered(CommandFailure failure) throws IOException, AgentException, InterruptedException {
-        if (output().isJson()) return;
-        String path = surroundings().absoluteIfPath(reference);
-        if (ServedItem.all(home()).stream()
-                .anyMatch(item -> item.kind() == ServedItem.Kind.OFFERED
-                        && (item.name().equals(reference) || item.path().equals(path))))
+        if (!output().isJson() && isOffered())
             throw new CommandFailure(
                     failure.status(),
                     failure.code(),
                     reference + " is an offered file, and rm removes only artifacts",
                     null,
                     Advice.of("stop offering it: ").command("withdraw " + ShellWord.of(reference)));
+    }
+
+    private boolean isOffered() throws IOException, AgentException, InterruptedException {
+        String path = surroundings().absoluteIfPath(reference);
+        return ServedItem.all(home()).stream()
+                .anyMatch(item -> item.kind() == ServedItem.Kind.OFFERED
+                        && (item.name().equals(reference) || item.path().equals(path)));
     }
 
     private ExitStatus remove() throws IOException, AgentException, InterruptedException {
@@ -98,7 +101,9 @@ public final class RmCommand extends Command {
                             .and(", or name the version by its number"));
         }
         String extent = isVersion ? "" : " and all its versions";
-        List<String> tags = isVersion ? tagsOf(parsed) : List.of();
+        // If only an offered file has this name, the lookup fails before the user is asked to confirm.
+        boolean mayBeMistaken = !yes && surroundings().answers().isPerson() && isOffered();
+        List<String> tags = isVersion || mayBeMistaken ? tagsOf(parsed) : List.of();
         boolean willBeRefused = !tags.isEmpty() && !force;
         if (!willBeRefused && !yes) RemovalQuestion.ask(invocation(), parsed + extent);
         String removed =

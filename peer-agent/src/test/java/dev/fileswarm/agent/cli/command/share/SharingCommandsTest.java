@@ -68,6 +68,9 @@ class SharingCommandsTest {
 
         assertThat(anna.run("rm", "old.txt").status()).isEqualTo(3);
         assertThat(anna.run("rm", "old.txt").err()).contains("fileswarm withdraw old.txt");
+        assertThat(annaOnTerminal().typing("n\n").run("rm", "old.txt").err())
+                .contains("fileswarm withdraw old.txt")
+                .doesNotContain("[y/N]");
         assertThat(anna.run("rm", path).err()).contains("fileswarm withdraw '" + path);
         assertThat(anna.run("rm", "other.txt").err()).doesNotContain("withdraw");
         assertThat(anna.run("withdraw", "old.txt", path).status()).isZero();
