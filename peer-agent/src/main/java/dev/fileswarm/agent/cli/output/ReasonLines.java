@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,8 +35,9 @@ public final class ReasonLines {
     private static final Pattern CAUSE_AND_LOG = Pattern.compile(
             "(.*?\\b(?:exited with status|timed out after|got HTTP|got no answer|was ended by)\\b.*?): (.*)");
 
+    private static final String SERVER_OUTPUT = "; the server's output ends";
     private static final Pattern AROUND_CAUSE =
-            Pattern.compile("^current is left at [^;]*; |; the server's output ends$|;$");
+            Pattern.compile("^current is left at [^;]*; |" + SERVER_OUTPUT + "$|;$");
     private static final Pattern ERROR = Pattern.compile(
             "(?i)error|exception|fail|fatal|panic|cannot|denied|invalid|not found|no such|out of memory");
 
@@ -46,7 +48,9 @@ public final class ReasonLines {
             List<String> log = new ArrayList<>(lines.subList(1, lines.size()));
             Matcher first = CAUSE_AND_LOG.matcher(lines.getFirst());
             if (!first.matches()) return new Run(lines.getFirst(), log);
-            if (!first.group(2).equals("...")) log.addFirst(first.group(2));
+            // An agent indents all but the first line of an attached program's text.
+            boolean isIndented = !log.isEmpty() && log.stream().allMatch(line -> line.startsWith(" "));
+            if (!first.group(2).equals("...")) log.addFirst((isIndented ? " " : "") + first.group(2));
             return new Run(first.group(1), log);
         }
 
@@ -81,19 +85,28 @@ public final class ReasonLines {
 
     /** The cause of each run, above the useful lines of its log. A short reason stays as it is, and so does any reason in JSON. */
     public static String excerpt(String reason, Output output) {
-        if (output.isJson() || (!reason.contains("\n") && TextWidth.of(reason) <= MAX_INLINE_CELLS)) return reason;
-        List<String> lines = new ArrayList<>();
-        for (List<String> text : runs(reason)) {
-            Run run = Run.of(text);
-            lines.add(run.cause());
-            for (String line : run.usefulLines()) lines.addAll(rows(line, output));
-        }
-        return String.join(output.isForPerson() ? "\n| " : "\n    | ", lines);
+        return layout(reason, output, Run::usefulLines);
     }
 
     /** The same for advice. Advice that names a command is this program's own, and has no log. */
     public static Advice excerpt(Advice reason, Output output) {
         return reason.commands().isEmpty() ? Advice.of(excerpt(reason.text(), output)) : reason;
+    }
+
+    /** The same for a supervisor's own stderr. A log file gets every line, since it may have the only copy of a hook's output. */
+    public static String forLog(String reason, Output output) {
+        return layout(reason, output, output.isForPerson() ? Run::usefulLines : Run::log);
+    }
+
+    private static String layout(String reason, Output output, Function<Run, List<String>> shownLines) {
+        if (output.isJson() || (!reason.contains("\n") && TextWidth.of(reason) <= MAX_INLINE_CELLS)) return reason;
+        List<String> lines = new ArrayList<>();
+        for (List<String> text : runs(reason)) {
+            Run run = Run.of(text);
+            lines.add(run.cause().endsWith(SERVER_OUTPUT) ? run.cause() + ":" : run.cause());
+            for (String line : shownLines.apply(run)) lines.addAll(rows(line, output));
+        }
+        return String.join(output.isForPerson() ? "\n| " : "\n    | ", lines);
     }
 
     /** The first line and the last lines of each run, as a rollout's JSON error has them. */

@@ -30,6 +30,21 @@ class ReasonLinesTest {
     }
 
     @Test
+    void a_log_file_gets_all_lines_below_the_cause() {
+        Output output = Output.of(new CommandLineRunner(Path.of("")).surroundings(), new GlobalOptions());
+        String cause = "the check got HTTP 500; the server's output ends:";
+
+        assertThat(ReasonLines.forLog(cause + " a\nb\nc\nd\ne", output).lines())
+                .containsExactly(cause, "    | a", "    | b", "    | c", "    | d", "    | e");
+    }
+
+    @Test
+    void the_lines_of_an_attached_program_are_aligned() {
+        assertThat(ReasonLines.usefulLines("pod failed: the server exited with status 3: a\n b"))
+                .containsExactly(" a", " b");
+    }
+
+    @Test
     void a_long_line_takes_two_marked_rows_of_a_terminal() {
         Output output =
                 Output.of(new CommandLineRunner(Path.of("")).onTerminal(80).surroundings(), new GlobalOptions());

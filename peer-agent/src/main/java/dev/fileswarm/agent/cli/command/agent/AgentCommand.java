@@ -14,6 +14,7 @@ import dev.fileswarm.agent.cli.access.TrackerWait;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.PortRange;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
@@ -199,7 +200,7 @@ public abstract class AgentCommand extends Command {
 
     private void say(Advice line) {
         if (output().isJson()) output().event("log", Map.of("text", line.text()));
-        else output().done(line);
+        else output().done(output().wording(ReasonLines.excerpt(line, output()), line));
     }
 
     private PeerName chooseName(String wanted) throws IOException, AgentException, InterruptedException {

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.fleet.subscription.SupervisorLease;
 import dev.fileswarm.agent.service.Attachment;
 import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
@@ -116,11 +117,18 @@ final class RolloutDisplay {
         for (Subscriber subscriber :
                 snapshot.byUrgency().stream().limit(maxRows).toList()) {
             Attachments attached = subscriber.attachments();
-            if (attached == null) continue;
+            if (attached == null || (output.isForPerson() && isOnlyLiveServer(attached, subscriber))) continue;
             List<Attachment> listed =
                     attached.items().stream().map(Attachment::of).toList();
             printDetail(subscriber.peer() + ": " + Attachment.summary(listed, attached.count()));
         }
+    }
+
+    /** {@code subscribe --run} attaches its server to a running agent. The machine's row already says how that server stands. */
+    private static boolean isOnlyLiveServer(Attachments attached, Subscriber machine) {
+        var server = new Attachments.Item(
+                SupervisorLease.CONSUMER_NAME, machine.liveVersion(), /* hasHook= */ true, /* hasFailed= */ false);
+        return attached.items().equals(List.of(server));
     }
 
     /** Piped output ends with one row for each subscriber, so there the details go to stderr. */

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class RolloutFailures {
     private static final String TIMED_OUT = "rollout-timeout";
     private static final String SUPERSEDED = ErrorCode.ROLLOUT_SUPERSEDED.text();
     private static final int MAX_REASONS = 3;
+    private static final Pattern UNANSWERED_CHECK = Pattern.compile(" check .*(timed out after|got no answer)");
 
     private final Output output;
 
@@ -95,16 +97,25 @@ final class RolloutFailures {
                 failure.code(), failure.getMessage() + versions, failure.why(), failure.whatToTry());
     }
 
-    /** Only a halt or a failed update needs a retry. */
+    /** A server that has crashed restarts by itself. A hung server, a halt and a failed update need a retry. */
     private Advice remedy(RolloutSnapshot snapshot) {
         List<Subscriber> failed = snapshot.failures();
-        boolean recovers = !snapshot.rollout().halted()
+        Advice retry = Advice.ofCommand("rollout retry " + snapshot.argument());
+        boolean awaitsServers = !output.isJson()
                 && !failed.isEmpty()
                 && failed.stream()
                         .allMatch(one -> awaitsServer(one, snapshot.rollout().version()));
-        return recovers && !output.isJson()
+        if (awaitsServers && failed.stream().anyMatch(RolloutFailures::hangs))
+            return Advice.of("restart the server; if --run has started it: ").and(retry);
+        return awaitsServers && !snapshot.rollout().halted()
                 ? Advice.of("fix the cause; a machine is live again as soon as its server answers")
-                : Advice.of("fix the cause, then: ").command("rollout retry " + snapshot.argument());
+                : Advice.of("fix the cause, then: ").and(retry);
+    }
+
+    private static boolean hangs(Subscriber one) {
+        String reason = one.explanation();
+        return reason != null
+                && UNANSWERED_CHECK.matcher(ReasonLines.cause(reason)).find();
     }
 
     /** A machine whose server has never answered reports its health's reason as that of its failure. */

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.subscribe;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.OptionGroup;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Farewell;
@@ -171,12 +172,12 @@ public final class AttachCommand extends Command {
 
         @Override
         public void notice(String sentence) {
-            output().note(sentence);
+            output().note(ReasonLines.forLog(sentence, output()));
         }
 
         @Override
         public void warn(String problem) {
-            output().warn(problem);
+            output().warn(ReasonLines.forLog(problem, output()));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.fleet.attach.client.Attacher;
 import dev.fileswarm.agent.service.SubscriberProgress;
 import dev.fileswarm.agent.service.SubscriptionStatus;
@@ -28,7 +29,7 @@ final class ServerLog implements Attacher.Listener {
 
     void say(Advice line) {
         if (output.isJson()) output.event("log", Map.of("text", line.text()));
-        else output.done(line);
+        else output.done(output.wording(ReasonLines.excerpt(line, output), line));
     }
 
     /** Tells what only the agent knows, if it has changed. */
@@ -77,6 +78,6 @@ final class ServerLog implements Attacher.Listener {
 
     @Override
     public void warn(String problem) {
-        output.warn(problem);
+        output.warn(ReasonLines.forLog(problem, output));
     }
 }

@@ -30,10 +30,9 @@ record Wording(Setup setup) {
     }
 
     String leftAt(long version, String reason) {
-        String advice = setup.subscription().server() == null
-                ? "so restart the server and retry"
-                : "so retry once the server answers";
-        return "current is left at v" + version + ", " + advice + "; " + reason;
+        String detail =
+                setup.subscription().server() == null ? " for the server's next start" : ", the last good version";
+        return "current is left at v" + version + detail + "; " + reason;
     }
 
     static String cannotStartWith(ArtifactVersion lastGood, String reason) {

@@ -863,6 +863,16 @@ class RolloutCommandsTest {
         assertThat(err.contains("; 1 machine is on v1")).as(err).isEqualTo(machine.contains("live"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"released, timed out after 8 s", "halted, got no answer from localhost:8080"})
+    void a_restart_is_advised_for_a_hung_server(String phase, String failure) {
+        rollouts.play(Step.of(phase, "web live unhealthy v1 the check failed 3 times in a row; it " + failure));
+
+        assertThat(run(anna, "rollout status NAME --wait").err())
+                .contains("restart the server", "rollout retry")
+                .doesNotContain("fix the cause");
+    }
+
     private CommandLineRunner terminal() {
         return new CommandLineRunner(folder)
                 .with("FILESWARM_HOME", anna.home().toString())

@@ -98,6 +98,21 @@ class RolloutDisplayTest {
     }
 
     @Test
+    void a_terminal_lists_a_machines_own_server_only_if_it_has_failed() {
+        Output output =
+                Output.of(new CommandLineRunner(Path.of("")).onTerminal().surroundings(out, err), new GlobalOptions());
+        Long live = downloading("ben", 1).liveVersion();
+
+        for (boolean hasFailed : List.of(false, true)) {
+            var server = new Attachments.Item("server", live, true, hasFailed);
+            Subscriber ben = downloading("ben", 1, new Attachments(1, List.of(server), true, false, false));
+            new RolloutDisplay(output, false).print(new RolloutSnapshot(ROLLOUT, List.of(ben)), false);
+
+            assertThat(out.toString(UTF_8).contains("attached: server")).isEqualTo(hasFailed);
+        }
+    }
+
+    @Test
     void a_retry_is_advised_only_for_a_machine_that_will_not_return() {
         Output output =
                 Output.of(new CommandLineRunner(Path.of("")).surroundings(out, err), new GlobalOptions(), () -> 0);

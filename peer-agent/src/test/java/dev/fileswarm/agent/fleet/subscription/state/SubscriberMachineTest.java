@@ -157,7 +157,9 @@ class SubscriberMachineTest {
         assertThat(((Step.InHook) state.step()).change().to()).isOne();
         hear(new Event.Done(), new Event.Done());
         assertThat(state.status().cause()).isEqualTo(Cause.UPDATE_FAILED);
-        assertThat(state.status().reason().text()).startsWith("current is left at v1");
+        assertThat(state.status().reason().text())
+                .startsWith("current is left at v1")
+                .doesNotContain("and retry", "so retry");
     }
 
     private void start(Subscription subscription, Goal goal) {
