@@ -246,7 +246,10 @@ public final class Agent implements AgentService, AutoCloseable {
         if (refusal == null) return;
         String code = refusal instanceof TrackerProblemException problem ? problem.code() : "tracker-refused";
         throw new AgentException(
-                AgentException.Kind.NOT_ALLOWED, code, "the tracker rejected this peer: " + refusal.getMessage(), "");
+                AgentException.Kind.NOT_ALLOWED,
+                code,
+                "the tracker rejected this machine: " + refusal.getMessage(),
+                "");
     }
 
     /** Gives this agent the rights of a writer key for as long as it runs. It must be online. */

@@ -197,7 +197,7 @@ record Trees(
                     AgentException.Kind.USAGE,
                     "name-invalid",
                     String.valueOf(e.getMessage()),
-                    Advice.of("list the peers: ").command("who"));
+                    Advice.of("list the machines: ").command("who"));
         }
     }
 

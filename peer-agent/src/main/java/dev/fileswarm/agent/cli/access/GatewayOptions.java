@@ -237,7 +237,7 @@ public final class GatewayOptions {
             return new PeerName(value.text().split("=", 2)[0]);
         } catch (IllegalArgumentException e) {
             throw value.invalid(
-                    "name", Advice.of("name one member, as ").command("who").and(" lists it"));
+                    "name", Advice.of("name one machine, as ").command("who").and(" lists it"));
         }
     }
 

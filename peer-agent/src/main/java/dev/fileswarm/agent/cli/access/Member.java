@@ -169,7 +169,7 @@ public final class Member {
     private static CommandFailure notSignedIn() {
         return CommandFailure.notAllowed(
                 ProblemCode.NOT_SIGNED_IN,
-                "the tracker is for members only",
+                "the tracker is only for machines that have joined it",
                 "you are not registered there",
                 Advice.of("join with the link that it printed: ").command("join 'LINK' --name NAME"));
     }

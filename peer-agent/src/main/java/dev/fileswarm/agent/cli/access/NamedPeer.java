@@ -56,7 +56,7 @@ public final class NamedPeer {
         String nearest = NearestWord.to(name.value(), names);
         return CommandFailure.notFound(
                 ProblemCode.UNKNOWN_PEER,
-                "unknown peer \"" + name + "\"",
+                "unknown machine \"" + name + "\"",
                 nearest == null ? Advice.ofCommand("who") : Advice.didYouMean(nearest));
     }
 }

@@ -142,7 +142,7 @@ final class TrackerFailures {
             case ProblemCode.INVITATION_EXPIRED, ProblemCode.INVITATION_REVOKED, ProblemCode.INVITATION_USED_UP ->
                 Advice.of("with the new link, run: ").command("join 'LINK'");
             case ProblemCode.INVITATION_NOT_FOUND -> Advice.ofCommand("admin invitations --all");
-            case ProblemCode.UNKNOWN_PEER -> Advice.of("list the peers: ").command("who");
+            case ProblemCode.UNKNOWN_PEER -> Advice.of("list the machines: ").command("who");
             case ProblemCode.BANNED -> Advice.of("contact the tracker's operator");
             case ProblemCode.TOO_MANY ->
                 problem.isQuotaExceeded()

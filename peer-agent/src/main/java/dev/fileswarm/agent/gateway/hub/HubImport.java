@@ -100,7 +100,7 @@ public final class HubImport {
         if (!scope.isPrivate() && (revision.isPrivate() || revision.isGated())) {
             listener.warn(
                     repository + " is " + (revision.isPrivate() ? "private" : "gated")
-                            + " on the hub, but every member and every user of a gateway can read it once it is imported; --readers prevents that");
+                            + " on the hub, but every machine and every user of a gateway can read it once it is imported; --readers prevents that");
         }
         if (HubRepository.isValidId(revision.id()) && !revision.id().equalsIgnoreCase(repository.id())) {
             listener.note(Advice.of("the hub now calls this repository " + revision.id()

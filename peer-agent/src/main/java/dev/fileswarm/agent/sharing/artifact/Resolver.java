@@ -291,7 +291,8 @@ final class Resolver {
     private static AgentException notReleased(Reference asked, SignedVersion version) {
         return new AgentException(
                 ErrorCode.NOT_RELEASED,
-                asked + " v" + version.number() + " is not released, and there is no earlier good version",
+                asked.withSelector(new Reference.Version(version.number()))
+                        + " is not released, and there is no earlier good version",
                 statusOrNumber(asked, version));
     }
 

@@ -65,7 +65,7 @@ public final class Writers {
                     AgentException.Kind.USAGE,
                     ProblemCode.YOURSELF,
                     "you own " + own + ", and so can always push to it",
-                    "name another peer");
+                    "name another machine");
         }
         return change(own, () -> editor.add(own.name(), name, key.run()));
     }

@@ -237,6 +237,6 @@ public final class BlockList {
                 AgentException.Kind.NOT_FOUND,
                 ProblemCode.NOT_BLOCKED,
                 name + " is not blocked",
-                Advice.of("list blocked peers: ").command("blocks"));
+                Advice.of("list blocked machines: ").command("blocks"));
     }
 }

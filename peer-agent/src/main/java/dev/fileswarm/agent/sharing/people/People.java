@@ -180,7 +180,7 @@ public final class People implements PeopleService, AutoCloseable {
                     AgentException.Kind.USAGE,
                     ProblemCode.YOURSELF,
                     "you cannot message yourself",
-                    Advice.of("list the other peers: ").command("who"));
+                    Advice.of("list the other machines: ").command("who"));
         }
         requireText(text);
         String id = UUID.randomUUID().toString();
@@ -260,7 +260,7 @@ public final class People implements PeopleService, AutoCloseable {
                     AgentException.Kind.USAGE,
                     ProblemCode.NAME_INVALID,
                     "invalid name \"" + text + "\": " + e.getMessage(),
-                    Advice.of("list the peers: ").command("who"));
+                    Advice.of("list the machines: ").command("who"));
         }
     }
 

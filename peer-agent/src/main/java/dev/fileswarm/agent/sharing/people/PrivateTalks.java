@@ -67,7 +67,7 @@ final class PrivateTalks implements PoolListener, ChatListener {
                     AgentException.Kind.USAGE,
                     ProblemCode.YOURSELF,
                     "you cannot message yourself",
-                    Advice.of("list the other peers: ").command("who"));
+                    Advice.of("list the other machines: ").command("who"));
         }
         if (blocks.isBlocked(peer)) {
             throw new AgentException(
@@ -92,7 +92,7 @@ final class PrivateTalks implements PoolListener, ChatListener {
 
     /** This peer goes. */
     void close() {
-        links.closeAll("this peer is shutting down");
+        links.closeAll("this agent is shutting down");
     }
 
     @Override

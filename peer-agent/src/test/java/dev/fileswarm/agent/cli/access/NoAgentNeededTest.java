@@ -49,16 +49,16 @@ class NoAgentNeededTest {
             pause nosuch               | 3 | no such download: "nosuch"            | list them: fileswarm downloads
             resume nosuch              | 3 | no such download: "nosuch"            | list them: fileswarm downloads
             cancel nosuch              | 3 | no such download: "nosuch"            | list them: fileswarm downloads
-            message robret hello       | 3 | unknown peer "robret"             | did you mean robert?
+            message robret hello       | 3 | unknown machine "robret"          | did you mean robert?
             message robert %          | 2 | the message is empty                  | add the text to send
             broadcast %               | 2 | the message is empty                  | add the text to send
-            block xyzzyplugh           | 3 | unknown peer "xyzzyplugh"         | fileswarm who
-            private start robret       | 3 | unknown peer "robret"             | did you mean robert?
-            private robret hello       | 3 | unknown peer "robret"             | did you mean robert?
+            block xyzzyplugh           | 3 | unknown machine "xyzzyplugh"      | fileswarm who
+            private start robret       | 3 | unknown machine "robret"          | did you mean robert?
+            private robret hello       | 3 | unknown machine "robret"          | did you mean robert?
             private start ../x         | 2 | invalid name "../x"                   | use a name
-            get a.bin --from robret    | 3 | unknown peer "robret"             | did you mean robert?
-            get abababab --from robret | 3 | unknown peer "robret"             | did you mean robert?
-            get a.bin -b --from robret | 3 | unknown peer "robret"             | did you mean robert?
+            get a.bin --from robret    | 3 | unknown machine "robret"          | did you mean robert?
+            get abababab --from robret | 3 | unknown machine "robret"          | did you mean robert?
+            get a.bin -b --from robret | 3 | unknown machine "robret"          | did you mean robert?
             """)
     void what_fails_anyway_fails_at_once(String line, int status, String said, String tried) {
         String[] words = Stream.of(line.strip().split(" "))

@@ -180,7 +180,7 @@ class ImportTest {
     @Test
     void gated_private_and_renamed_repositories_are_pointed_out() {
         hub.info.put("gated", "manual");
-        assertThat(run("", "--quiet").err()).contains("warning", "is gated", "every member");
+        assertThat(run("", "--quiet").err()).contains("warning", "is gated", "every machine");
 
         hub.info.putAll(Map.of("private", true, "id", "new/name"));
         assertThat(run("").err()).contains("is private", "now calls this repository new/name");

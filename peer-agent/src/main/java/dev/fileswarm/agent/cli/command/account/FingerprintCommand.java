@@ -58,7 +58,7 @@ public final class FingerprintCommand extends Command {
         PeerInfo peer = member().read(tracker -> tracker.peer(Names.parse(name)));
         if (peer.key() == null) {
             throw CommandFailure.notFound(
-                    "no-key", peer.name() + " has no key", "only peers with a key have a fingerprint");
+                    "no-key", peer.name() + " has no key", "only machines with a key have a fingerprint");
         }
         if (accepted != null) accept(peer, parse(String.join(" ", accepted)));
         Optional<PeerKey> pinned = pinned(peer.name());
@@ -142,7 +142,7 @@ public final class FingerprintCommand extends Command {
                 "key-changed",
                 "the key of " + peer.name() + " has changed from " + Fingerprint.of(pinned) + " to "
                         + Fingerprint.of(peer.key()),
-                "the name has a new owner, or someone is impersonating this peer",
+                "the name has a new owner, or someone is impersonating that machine",
                 KnownPeers.howToAccept(peer.name()));
     }
 }

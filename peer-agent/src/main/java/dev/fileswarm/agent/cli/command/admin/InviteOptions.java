@@ -57,7 +57,7 @@ final class InviteOptions {
         int count = parseUses();
         if (replace != null && (count != 1 || !groups.isEmpty() || site != null || ephemeral || reusableNames)) {
             throw CommandFailure.usage(
-                    "--replace is for one machine, which keeps the member's groups and site",
+                    "--replace is for one machine, which keeps the former one's groups and site",
                     "combine it only with --expires, --note and --address");
         }
         if (reusableNames && ephemeral) {

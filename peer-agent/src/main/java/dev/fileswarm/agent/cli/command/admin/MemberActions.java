@@ -47,7 +47,7 @@ final class MemberActions {
         if (details.isEmpty() && (!force || revoke)) {
             throw CommandFailure.notFound(
                     ProblemCode.UNKNOWN_PEER,
-                    "no member is named " + name,
+                    "no machine is named " + name,
                     Advice.of("check the name, or ban it anyway: ").command("admin ban " + name + " --force"));
         }
         Invitation invitation = details.isEmpty() ? null : invitationOf(details.get(), revoke);
@@ -73,7 +73,7 @@ final class MemberActions {
             throw CommandFailure.notAllowed(
                     "owns-artifacts",
                     name + " owns " + abbreviated(details.owns()),
-                    "removing a member deletes its artifacts",
+                    "removing a machine deletes its artifacts",
                     Advice.of("lock it out and keep them: ")
                             .command("admin ban " + name)
                             .and(

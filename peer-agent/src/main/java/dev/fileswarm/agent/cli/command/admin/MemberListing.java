@@ -67,7 +67,8 @@ final class MemberListing {
                     free(machine),
                     Cells.list(machine.subscriptions()));
         }
-        table.print(filter.isEmpty() && groups.isEmpty() ? "no machine has joined" : "no member matches");
+        String noMatch = output.wording("no machine matches", "no member matches");
+        table.print(filter.isEmpty() && groups.isEmpty() ? "no machine has joined" : noMatch);
         long outdated = machines.stream().filter(Machine::outdated).count();
         if (outdated > 0)
             output.note(Count.of(outdated, "agent")

@@ -75,7 +75,7 @@ final class Operator implements AutoCloseable {
         return find(name)
                 .orElseThrow(() -> CommandFailure.notFound(
                         ProblemCode.UNKNOWN_PEER,
-                        "no member is named " + name,
+                        "no machine is named " + name,
                         Advice.ofCommand("admin members --all")));
     }
 

@@ -50,15 +50,15 @@ final class Bottlenecks {
                 Advice.of("the agent is not running; to continue: ").and(resume);
             case Bound.NAMING -> Advice.of("all data has arrived and is being written to disk");
             case Bound.TRACKER_AWAY -> Advice.of("the tracker is unreachable: " + bound.why());
-            case Bound.NO_SOURCE -> Advice.of("no peer with this file is reachable" + reason(bound));
+            case Bound.NO_SOURCE -> Advice.of("no machine with this file is reachable" + reason(bound));
             case Bound.REACHING -> Advice.of("the download is starting: " + bound.why());
             case Bound.NO_MANIFEST -> Advice.of("the download is starting: waiting for the chunk hashes");
             case Bound.NO_HOLDER ->
-                Advice.of("no connected peer has " + chunks(bound)
+                Advice.of("no connected machine has " + chunks(bound)
                         + "; start the agent on a machine that has a complete copy");
             case Bound.SILENT ->
                 Advice.of("no data from " + listed(bound.peers(), bound.peers().size()) + " for "
-                        + Math.round(bound.seconds()) + " s; retrying and looking for other peers");
+                        + Math.round(bound.seconds()) + " s; retrying and looking for other machines");
             case Bound.YOUR_LIMIT ->
                 Advice.of("your download limit is " + Count.rate(bound.limitBytesPerSecond()) + " (using " + rate(bound)
                                 + "); to remove it: ")
@@ -92,7 +92,7 @@ final class Bottlenecks {
     private static String busy(Bound bound) {
         String sources = bound.count() == 1 ? "the only source is" : "all " + bound.count() + " sources are";
         return bound.percent() == 100
-                ? sources + " busy with other peers; retrying"
+                ? sources + " busy with other machines; retrying"
                 : sources + " saturated at " + rate(bound)
                         + "; the limit is the upload bandwidth there or the download bandwidth here";
     }

@@ -219,7 +219,7 @@ public final class GetCommand extends Command implements HasTargetVolume {
                                 ? Advice.of("seeding while the agent runs; see \"")
                                         .command("shares")
                                         .and("\"")
-                                : Advice.of("not seeding; add --seed to serve it to other peers"));
+                                : Advice.of("not seeding; add --seed to serve it to other machines"));
     }
 
     private GetQueue.Transfer prepared(Destination destination) {

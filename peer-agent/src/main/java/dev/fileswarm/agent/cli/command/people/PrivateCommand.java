@@ -69,7 +69,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
         if (what.equalsIgnoreCase("list")) return list();
         if (name == null) {
             throw CommandFailure.usage(
-                    "missing peer name or message after \"private " + what + "\"", Advice.ofCommand("help private"));
+                    "missing machine name or message after \"private " + what + "\"", Advice.ofCommand("help private"));
         }
         return switch (what.toLowerCase(Locale.ROOT)) {
             case "start" -> {

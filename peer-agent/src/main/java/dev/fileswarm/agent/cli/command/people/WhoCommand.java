@@ -65,7 +65,7 @@ public final class WhoCommand extends Command {
             after = page.next();
         } while (after != null && table.size() < limit);
         table.print(within == null ? "nobody is online" : "nobody was online within that time");
-        if (after != null) output().note("more peers exist; raise --limit to see them");
+        if (after != null) output().note("more machines exist; raise --limit to see them");
         output().result(Map.of("count", table.size(), "cut", after != null));
         return ExitStatus.OK;
     }

@@ -39,7 +39,7 @@ public final class TagMoves {
                 && !RolloutWatch.inThisProcess(invocation).isRecovering(id.owner(), id.name(), id.tag()))
             invocation
                     .output()
-                    .warn("no online peer holds all of " + version.reference() + "; downloads will wait for one");
+                    .warn("no online machine holds all of " + version.reference() + "; downloads will wait for one");
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("reference", version.reference());
         fields.put("tag", tag);

@@ -90,6 +90,6 @@ public final class SearchFileCommand extends Command {
                 "not-complete",
                 Printable.escaped(file) + " is still not fully available after " + Count.of(wait, "second"),
                 null,
-                Advice.of("see what each peer has: ").command("search-file " + ShellWord.of(file)));
+                Advice.of("see what each machine has: ").command("search-file " + ShellWord.of(file)));
     }
 }

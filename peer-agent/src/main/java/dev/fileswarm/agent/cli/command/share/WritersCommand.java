@@ -84,7 +84,7 @@ public final class WritersCommand extends Command {
         }
         if (action != null && peer == null) {
             throw CommandFailure.usage(
-                    "no peer given", Advice.ofCommand("writers " + ShellWord.of(given) + " " + action + " PEER"));
+                    "no machine given", Advice.ofCommand("writers " + ShellWord.of(given) + " " + action + " PEER"));
         }
         if (newKey && action != Action.ADD) {
             throw CommandFailure.usage(

@@ -109,7 +109,7 @@ final class ChunkFaults {
             failure = new DownloadEnd.Failed(
                     FailureReason.INTEGRITY,
                     "chunk " + chunk
-                            + " failed verification although it came from different peers; check this machine's disk and memory");
+                            + " failed verification although it came from different machines; check this machine's disk and memory");
         }
     }
 

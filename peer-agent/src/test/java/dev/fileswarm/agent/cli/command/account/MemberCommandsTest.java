@@ -421,7 +421,7 @@ class MemberCommandsTest {
         assertThat(fileswarm.run("who", "CARL").out()).contains("carl  offline");
         assertThat(fileswarm.run("who", "dora").status()).isEqualTo(3);
         assertThat(fileswarm.run("who", "calr").err())
-                .contains("unknown peer \"calr\"")
+                .contains("unknown machine \"calr\"")
                 .contains("did you mean carl?");
     }
 

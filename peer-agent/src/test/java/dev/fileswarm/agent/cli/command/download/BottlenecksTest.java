@@ -42,7 +42,7 @@ class BottlenecksTest {
         assertThat(explain(Bound.PAUSED, List.of(), 0)).endsWith(": fileswarm resume " + CONTENT.shortForm());
         assertThat(explain(Bound.NO_HOLDER, List.of(1, 2, 3, 4, 5, 6), 20))
                 .isEqualTo(
-                        "no connected peer has chunks 1, 2, 3, 4, 5 and 15 more; start the agent on a machine that has a complete copy");
+                        "no connected machine has chunks 1, 2, 3, 4, 5 and 15 more; start the agent on a machine that has a complete copy");
     }
 
     private static String explain(String kind, List<Integer> chunks, int count) {
