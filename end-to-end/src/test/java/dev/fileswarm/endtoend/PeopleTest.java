@@ -92,7 +92,7 @@ class PeopleTest {
         network.home("ben").run("block", "anna").expect(0);
         shell.type("broadcast hello again");
         shell.await("^sent to 0 peers$");
-        shell.await("not delivered to 1 peer");
+        shell.await("not delivered to 1 machine");
         network.home("ben").run("unblock", "anna").expect(0);
         assertThat(network.home("ben").run("inbox").expect(0).out())
                 .contains("anna to all: hello all of you")

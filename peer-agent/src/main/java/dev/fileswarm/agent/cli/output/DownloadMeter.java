@@ -79,7 +79,7 @@ final class DownloadMeter {
         if (progress.secondsLeft() != null) details.add(Sizes.time(progress.secondsLeft()) + " left");
         details.add(amount);
         if (progress.files() != null) details.add(progress.files() + "/" + progress.totalFiles() + " files");
-        details.add(Count.of(progress.peers().size(), "peer"));
+        details.add(Count.of(progress.peers().size(), "machine"));
         return details;
     }
 

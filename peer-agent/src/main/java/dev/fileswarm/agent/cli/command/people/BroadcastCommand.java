@@ -32,7 +32,7 @@ public final class BroadcastCommand extends Command implements TextArguments.Tak
         BroadcastReport report = agent().people().broadcast(said);
         output().done("sent to " + Count.of(report.recipients(), "peer"));
         if (report.withheld() > 0) {
-            output().warn("not delivered to " + Count.of(report.withheld(), "peer") + " that blocked you");
+            output().warn("not delivered to " + Count.of(report.withheld(), "machine") + " that blocked you");
         }
         output().result(RecordFields.of(report));
         return ExitStatus.OK;

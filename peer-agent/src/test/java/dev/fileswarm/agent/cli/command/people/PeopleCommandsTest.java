@@ -85,7 +85,7 @@ class PeopleCommandsTest {
         CommandLineRunner.Ran sent = anna.run("broadcast", "to", "you", "all");
         assertThat(sent.status()).isZero();
         assertThat(sent.out()).isEqualTo("sent to 1 peer\n");
-        assertThat(sent.err()).contains("not delivered to 1 peer").doesNotContain("dora");
+        assertThat(sent.err()).contains("not delivered to 1 machine").doesNotContain("dora");
     }
 
     @Test
