@@ -24,12 +24,14 @@ public final class Shell {
 
     private final ShellConsole console;
     private final ShellHost host;
+    private final PathExpansion paths;
     private int status;
     private String pasted = ""; // lines that came with one before them and wait for their turn
 
-    public Shell(ShellConsole console, ShellHost host) {
+    public Shell(ShellConsole console, ShellHost host, PathExpansion paths) {
         this.console = console;
         this.host = host;
+        this.paths = paths;
     }
 
     /** @return 0 when a person ended it; for a pipe, the status of the last command that failed, 0 where none did */
@@ -110,6 +112,7 @@ public final class Shell {
             refuse("unclosed quote: " + Printable.excerpt(unclosed) + "; close it, or escape it with a backslash");
             return;
         }
+        if (isOneCommand(line)) line = paths.expand(line);
         switch (OldWords.meaningOf(line)) {
             case OldWords.Run old -> run(old.arguments());
             case OldWords.Explained explained -> refuse(explained.why());
@@ -153,13 +156,13 @@ public final class Shell {
         return true;
     }
 
-    private static void add(List<String> arguments, ShellHost.Question question, String answer) {
+    private void add(List<String> arguments, ShellHost.Question question, String answer) {
         if (!question.option().isEmpty()) {
-            arguments.add(question.option() + "=" + answer);
+            arguments.addAll(paths.expand(arguments, question.option() + "=" + answer));
             return;
         }
         if (answer.startsWith("-") && !arguments.contains("--")) arguments.add("--");
-        arguments.add(answer);
+        arguments.addAll(paths.expand(arguments, answer));
     }
 
     /** An unknown command is a typo, or a message whose command was left out. */

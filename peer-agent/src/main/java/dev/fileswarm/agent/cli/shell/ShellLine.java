@@ -65,6 +65,10 @@ public final class ShellLine {
         return words.get(index).text;
     }
 
+    boolean isQuoted(int index) {
+        return isQuote(text.charAt(words.get(index).start));
+    }
+
     /** The words from the index on, without their quotes. */
     public List<String> wordsFrom(int index) {
         return words().subList(Math.min(index, size()), size());

@@ -2,13 +2,21 @@ package dev.fileswarm.agent.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ShellTest {
     private final RecordingHost host = new RecordingHost();
+
+    @TempDir
+    Path folder;
 
     private ScriptedConsole pipe(String... lines) {
         return new ScriptedConsole(false, lines);
@@ -19,7 +27,7 @@ class ShellTest {
     }
 
     private int run(ScriptedConsole console) {
-        return new Shell(console, host).run();
+        return new Shell(console, host, new PathExpansion(folder.resolve("me"), folder)).run();
     }
 
     @Test
@@ -27,6 +35,29 @@ class ShellTest {
         run(pipe("LIST", "fileswarm who bob", "  get \"my film.mkv\"  "));
 
         assertThat(host.ran).containsExactly(List.of("list"), List.of("who", "bob"), List.of("get", "my film.mkv"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            offer *.txt                  | offer,./-x.txt,a b.txt,a1.txt,a[1].txt
+            PUT ~/*.txt */c.???          | offer,HOME/c.txt,me/c.txt
+            offer */ .h*                 | offer,me/,.hidden.txt
+            offer '*.txt' "~/c.txt"      | offer,*.txt,~/c.txt
+            offer a[1].txt *.iso a[ ~bob | offer,a[1].txt,*.iso,a[,~bob
+            offer ~ --exclude *.txt      | offer,HOME,--exclude,*.txt
+            get *.txt --into=~/new       | get,*.txt,--into=HOME/new
+            message bob ~ *.txt          | message,bob,~ *.txt
+            """)
+    void unquoted_local_paths_are_expanded(String line, String arguments) throws IOException {
+        Path home = Files.createDirectory(folder.resolve("me"));
+        for (String name : List.of("a1.txt", "a[1].txt", "a b.txt", "-x.txt", ".hidden.txt", "me/c.txt"))
+            Files.createFile(folder.resolve(name));
+
+        run(pipe(line));
+
+        assertThat(host.ran)
+                .containsExactly(
+                        List.of(arguments.replace("HOME", home.toString()).split(",")));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.NamePattern;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.Invocation;

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.shell.PathExpansion;
 import dev.fileswarm.agent.cli.shell.PipedConsole;
 import dev.fileswarm.agent.cli.shell.Shell;
 import dev.fileswarm.agent.cli.shell.ShellConsole;
@@ -36,7 +37,9 @@ public final class ShellCommand extends Command {
             CommandHost host = new CommandHost(invocation());
             life.start(isTerminal);
             host.start(console, life);
-            int status = new Shell(console, host).run();
+            PathExpansion paths =
+                    new PathExpansion(surroundings().userHome(), surroundings().workingFolder());
+            int status = new Shell(console, host, paths).run();
             life.leave();
             return ExitStatus.of(status);
         }

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.cli.command.download;
+package dev.fileswarm.agent.base.text;
 
 import java.nio.file.FileSystems;
 import java.nio.file.InvalidPathException;
@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.NullMarked;
 
-/** A shell-style pattern for the names of offered files. As in a shell, only a leading dot matches a hidden name. */
+/** A shell-style pattern for file names. As in a shell, only a leading dot matches a hidden name. */
 @NullMarked
-final class NamePattern {
+public final class NamePattern {
     private final PathMatcher matcher;
     private final boolean matchesHidden;
 
@@ -21,7 +21,7 @@ final class NamePattern {
     }
 
     /** Returns empty if the text has no wildcard, or is not a well-formed pattern. */
-    static Optional<NamePattern> parse(String text) {
+    public static Optional<NamePattern> parse(String text) {
         if (text.chars().noneMatch(c -> "*?[{".indexOf(c) >= 0)) return Optional.empty();
         try {
             return Optional.of(new NamePattern(text));
@@ -30,7 +30,7 @@ final class NamePattern {
         }
     }
 
-    boolean matches(String name) {
+    public boolean matches(String name) {
         try {
             return (matchesHidden || !name.startsWith(".")) && matcher.matches(Path.of(composed(name)));
         } catch (InvalidPathException e) {
