@@ -182,6 +182,47 @@ class AwsConfigurationTest {
         assertSignsWith("export-credentials");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"login_session = anna", "credential_process = HOME/aws configure export-credentials"})
+    void a_program_comes_after_the_keys_in_credentials_and_before_those_in_config(String line) throws Exception {
+        installAwsCommand();
+        write(".aws/config", "[default]\n" + keys("config") + line.replace("HOME", home.toString()));
+        assertSignsWith("export-credentials");
+        write(".aws/credentials", "[default]\n" + keys("shared"));
+        assertSignsWith("shared");
+    }
+
+    @Test
+    void keys_do_not_get_the_session_token_of_the_other_file() throws Exception {
+        write(".aws/config", "[default]\naws_session_token = stale\n" + keys("config"));
+        write(".aws/credentials", "[default]\n" + keys("shared"));
+        assertSignsWith("shared");
+        assertThat(header(s3.requests.getLast(), "X-Amz-Security-Token")).isEmpty();
+    }
+
+    @Test
+    void a_source_profile_has_the_same_order() throws Exception {
+        installAwsCommand();
+        write(".aws/config", """
+        [default]
+        role_arn = archive
+        source_profile = base
+        [profile base]
+        credential_process = %s/aws configure export-credentials
+        %s""".formatted(home, keys("config")));
+        assertSignsWith("archive-key");
+        assertThat(header(s3.requests.getFirst(), "Authorization")).contains("export-credentials/");
+    }
+
+    @Test
+    void a_profiles_role_comes_before_the_web_identity_of_the_environment() throws Exception {
+        useWebIdentity();
+        write(".aws/credentials", "[default]\n" + keys("own"));
+        assertSignsWith("pod-key");
+        write(".aws/config", "[default]\nrole_arn = archive\nsource_profile = default\n");
+        assertSignsWith("archive-key");
+    }
+
     @Test
     void the_addressing_style_puts_the_bucket_into_the_host() throws Exception {
         write("config", "[profile work]\ns3 =\n  addressing_style = virtual\n" + keys("work"));

@@ -122,10 +122,13 @@ final class AwsSettings {
     /** The files as they are now. */
     ProfileFile readProfiles() {
         ProfileFile.Aggregator all = ProfileFile.aggregator();
-        read("AWS_SHARED_CREDENTIALS_FILE", "credentials", ProfileFile.Type.CREDENTIALS)
-                .ifPresent(all::addFile);
+        readCredentialsFile().ifPresent(all::addFile);
         read("AWS_CONFIG_FILE", "config", ProfileFile.Type.CONFIGURATION).ifPresent(all::addFile);
         return all.build();
+    }
+
+    Optional<ProfileFile> readCredentialsFile() {
+        return read("AWS_SHARED_CREDENTIALS_FILE", "credentials", ProfileFile.Type.CREDENTIALS);
     }
 
     private Optional<ProfileFile> read(String variable, String usualName, ProfileFile.Type type) {

@@ -34,7 +34,7 @@ record CredentialSource(String name, AwsCredentialsProvider provider) {
                             settings.variable("AWS_SESSION_TOKEN")));
         Roles roles = new Roles(settings, transport, redactor);
         Optional<String> tokenFile = settings.variable("AWS_WEB_IDENTITY_TOKEN_FILE");
-        if (tokenFile.isPresent())
+        if (tokenFile.isPresent() && !ProfileCredentials.assumesRole(settings))
             return new CredentialSource(
                     "AWS_WEB_IDENTITY_TOKEN_FILE",
                     roles.withWebIdentity(

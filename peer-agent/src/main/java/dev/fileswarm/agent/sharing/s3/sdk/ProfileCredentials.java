@@ -43,6 +43,14 @@ final class ProfileCredentials implements AwsCredentialsProvider {
         return PROPERTIES.stream().anyMatch(name -> settings.property(name).isPresent());
     }
 
+    /** Whether the profile assumes a role with other credentials. The AWS command line prefers that to a web identity. */
+    static boolean assumesRole(AwsSettings settings) {
+        return settings.property("role_arn").isPresent()
+                && settings.property("source_profile")
+                        .or(() -> settings.property("credential_source"))
+                        .isPresent();
+    }
+
     @Override
     public AwsCredentials resolveCredentials() {
         return providerOf(settings.readProfiles()).resolveCredentials();
@@ -57,11 +65,17 @@ final class ProfileCredentials implements AwsCredentialsProvider {
     private AwsCredentialsProvider resolve(ProfileFile files, String name, Set<String> visited) {
         Profile profile = files.profile(name).orElseThrow(() -> invalid("there is no AWS profile \"" + name + "\""));
         // The keys of a source profile come before its role, so a profile can be its own source.
-        if (!visited.isEmpty() && has(profile, "aws_access_key_id")) return keys(profile);
+        if (!visited.isEmpty() && has(profile, "aws_access_key_id")) return withoutRole(files, profile);
         if (!visited.add(name)) throw invalid("source_profile leads to \"" + name + "\" in a loop");
-        if (has(profile, "role_arn")) return role(files, profile, visited);
+        return has(profile, "role_arn") ? role(files, profile, visited) : withoutRole(files, profile);
+    }
+
+    /** Follows the AWS command line: keys in the credentials file come before a program, and keys in the config file after it. */
+    private AwsCredentialsProvider withoutRole(ProfileFile files, Profile profile) {
         if (has(profile, "sso_account_id"))
             return signOn.provider(account(files, profile), awsCommand(profile, "sso login"));
+        Optional<Profile> stored = settings.readCredentialsFile().flatMap(file -> file.profile(profile.name()));
+        if (stored.isPresent() && has(stored.get(), "aws_access_key_id")) return keys(stored.get());
         if (has(profile, "login_session")) return awsCommand(profile, "login");
         if (has(profile, "credential_process"))
             return program(
