@@ -7,9 +7,11 @@ import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.Share;
 import dev.fileswarm.agent.sharing.offer.StoredShares;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.tracker.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
@@ -38,6 +44,8 @@ import picocli.CommandLine.Parameters;
             "  fileswarm withdraw ~/datasets/a.csv"
         })
 public final class WithdrawCommand extends Command {
+    private static final long TRACKER_TIMEOUT_SECONDS = 5;
+
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
@@ -59,9 +67,26 @@ public final class WithdrawCommand extends Command {
             output().line(output().wording(
                             "withdrew " + share.name(), "withdrawn " + share.name() + "  " + share.content()));
         }
+        if (!reachesTracker(agent()))
+            output().note(
+                            "the tracker is not answering, and will be told later; until then it may list what you withdrew");
         output().result(Map.of(
                 "withdrawn", withdrawn.stream().map(RecordFields::of).toList()));
         return ExitStatus.OK;
+    }
+
+    /** Makes a request, because the agent withdraws in the background and may not have noticed an outage yet. */
+    private static boolean reachesTracker(AgentService agent) throws InterruptedException {
+        FutureTask<?> request = new FutureTask<>(() -> agent.lookups().offers(OfferFilter.ALL, 1));
+        Thread.ofVirtual().name("tracker check").start(request);
+        try {
+            request.get(TRACKER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
+        } finally {
+            request.cancel(true);
+        }
     }
 
     private List<ServedItem> namedBy(String word, List<ServedItem> items) {

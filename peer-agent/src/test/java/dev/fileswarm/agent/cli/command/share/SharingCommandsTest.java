@@ -77,6 +77,37 @@ class SharingCommandsTest {
     }
 
     @Test
+    void withdraw_says_when_the_tracker_will_be_told_later() throws IOException, InterruptedException {
+        AgentHomes own = new AgentHomes(folder);
+        try {
+            CommandLineRunner cleo = own.online("cleo");
+            AgentHomes.succeed(cleo, "offer", file("now.txt", "now"), file("later.txt", "later"));
+            assertThat(cleo.run("withdraw", "now.txt").err()).isEmpty();
+            own.tracker().away(true);
+
+            var ran = cleo.run("withdraw", "later.txt");
+
+            assertThat(ran.status()).isZero();
+            assertThat(ran.out()).startsWith("withdrawn later.txt");
+            assertThat(ran.err()).contains("will be told later");
+        } finally {
+            own.tracker().away(false);
+            own.stop();
+        }
+    }
+
+    @Test
+    void the_shell_expands_a_pattern_in_the_users_folder() throws IOException {
+        file("typed.txt", "typed");
+        var shell = new CommandLineRunner(anna.home().getParent()).ofAccountAt(folder.toString());
+
+        assertThat(shell.typing("offer ~/*.txt\n")
+                        .run("shell", "--home", anna.home().toString())
+                        .out())
+                .contains("typed.txt");
+    }
+
+    @Test
     void a_terminal_gets_a_summary_of_many_files_and_a_pipe_gets_all() throws IOException {
         for (int i = 10; i < 30; i++) file("f" + i, "" + i);
 
