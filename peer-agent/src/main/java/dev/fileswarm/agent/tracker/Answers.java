@@ -9,11 +9,13 @@ import tools.jackson.databind.JavaType;
 /** Reads a tracker's answers, and turns its problems into exceptions. */
 final class Answers {
     private static final JavaType PROBLEM = Json.type(ProblemBody.class);
+    private static final String PROBLEM_TYPE_PREFIX = "urn:fileswarm:problem:";
     private static final int MAX_DETAIL_LENGTH = 500;
 
     private Answers() {}
 
     private record ProblemBody(
+            String type,
             String title,
             String detail,
             String code,
@@ -21,8 +23,19 @@ final class Answers {
             String peer,
             String quota) {}
 
+    /** Whether another server answered. Trackers of all releases send JSON, 204, or a problem of their own type. */
+    static boolean isForeign(TrackerHttp.Answer answer) {
+        if (!answer.isSuccess()) return problemBody(answer) == null;
+        return answer.status() != 204 && !beginsLikeJson(answer.body());
+    }
+
+    /** Whether no working tracker answered, so that another address or a later attempt may succeed. */
+    static boolean isOutage(TrackerHttp.Answer answer) {
+        return answer.isUnavailable() || (isForeign(answer) && foreign(answer).isPassing());
+    }
+
     static TrackerHttp.Answer requireOk(TrackerHttp.Answer answer) throws TrackerException {
-        if (answer.status() >= 200 && answer.status() < 300) return answer;
+        if (answer.isSuccess() && !isForeign(answer)) return answer;
         throw problem(answer);
     }
 
@@ -38,13 +51,7 @@ final class Answers {
 
     private static TrackerException problem(TrackerHttp.Answer answer) {
         ProblemBody body = problemBody(answer);
-        if (body == null) {
-            // What a server on TLS answers to whoever speaks plainly.
-            if (answer.status() == 400 && new String(answer.body(), StandardCharsets.UTF_8).contains("TLS"))
-                return new UnreadableAnswerException(answer.from(), "the server expects https, not http", null);
-            return new UnreadableAnswerException(
-                    answer.from(), "HTTP status " + answer.status() + " without an error code", null);
-        }
+        if (body == null) return foreign(answer);
         String detail = firstWords(body.detail(), body.title(), "the tracker rejected the request: " + body.code());
         List<TrackerProblemException.FieldError> errors = body.errors() == null ? List.of() : body.errors();
         return new TrackerProblemException(
@@ -57,17 +64,48 @@ final class Answers {
                 body.quota());
     }
 
-    /** Null where the answer is no problem of a tracker's; a balancer's own 503 counts as the tracker's. */
+    private static TrackerException foreign(TrackerHttp.Answer answer) {
+        String url = answer.from().url();
+        if (expectsHttps(answer))
+            return new UnreadableAnswerException(answer.from(), "the server expects https, not http", null);
+        if (answer.isTooLarge())
+            return proxyProblem(
+                    answer, ProblemCode.TOO_LARGE, "The request exceeds the size limit of the proxy at " + url + ".");
+        if (answer.isUnavailable())
+            return proxyProblem(
+                    answer,
+                    ProblemCode.STORE_UNAVAILABLE,
+                    "The tracker at " + url + " is not ready (" + answer.status() + ").");
+        return UnreadableAnswerException.outage(answer.from(), answer.status());
+    }
+
+    /** A proxy's status that callers handle like the tracker's own. */
+    private static TrackerException proxyProblem(TrackerHttp.Answer answer, String code, String detail) {
+        return new TrackerProblemException(
+                answer.status(), code, detail, List.of(), answer.retryAfterMillis(), null, null);
+    }
+
+    private static boolean expectsHttps(TrackerHttp.Answer answer) {
+        return answer.status() == 400
+                && Stream.of("TLS", "HTTPS").anyMatch(new String(answer.body(), StandardCharsets.UTF_8)::contains);
+    }
+
+    /** Null if the answer is not a tracker's problem. An API gateway's JSON may have a code too. */
     private static ProblemBody problemBody(TrackerHttp.Answer answer) {
         try {
             ProblemBody body = Json.read(answer.body(), PROBLEM);
-            if (body != null && body.code() != null) return body;
+            boolean isTrackers = body != null
+                    && body.code() != null
+                    && body.type() != null
+                    && body.type().startsWith(PROBLEM_TYPE_PREFIX);
+            return isTrackers ? body : null;
         } catch (JacksonException e) {
-            // Not JSON: then it is not the tracker that answers.
+            return null;
         }
-        if (!answer.isUnavailable()) return null;
-        String detail = "The tracker at " + answer.from().url() + " is not ready (" + answer.status() + ").";
-        return new ProblemBody(null, detail, ProblemCode.STORE_UNAVAILABLE, null, null, null);
+    }
+
+    private static boolean beginsLikeJson(byte[] body) {
+        return body.length > 0 && (body[0] == '{' || body[0] == '[');
     }
 
     private static String firstWords(String... texts) {

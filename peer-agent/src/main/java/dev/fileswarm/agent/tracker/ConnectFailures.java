@@ -44,11 +44,19 @@ final class ConnectFailures {
         };
     }
 
-    static TrackerUnreachableException.Attempt unavailable(TrackerAddress address, int status) {
+    static TrackerUnreachableException.Attempt unavailable(TrackerHttp.Answer answer) {
+        TrackerAddress address = answer.from();
+        int status = answer.status();
+        if (Answers.isForeign(answer))
+            return attempt(address, foreignStatus(status), "check the address, and that the tracker is running");
         if (status == 429)
             return attempt(address, "rate limit exceeded", "wait, or ask the tracker's operator for a higher limit");
         return attempt(
                 address, "the tracker is not ready (" + status + ")", "wait for its store to recover, or read its log");
+    }
+
+    static String foreignStatus(int status) {
+        return "HTTP status " + status + " from a proxy or another server";
     }
 
     /** Whether the connection failed before a request could have been sent. */

@@ -35,6 +35,7 @@ public final class ProblemCode {
     public static final String STORE_UNAVAILABLE = "store-unavailable";
     public static final String TAG_NOT_FOUND = "tag-not-found";
     public static final String TOKEN_EXPIRED = "token-expired";
+    public static final String TOO_LARGE = "too-large";
     public static final String TOO_MANY = "too-many";
     public static final String UNKNOWN_FIELD = "unknown-field";
     public static final String UNKNOWN_PEER = "unknown-peer";

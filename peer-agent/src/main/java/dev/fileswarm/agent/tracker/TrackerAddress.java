@@ -22,7 +22,7 @@ public record TrackerAddress(boolean secure, String host, int port, CertificateP
 
     /** Not {@code java.net.URI}, which refuses host names with an underscore. */
     private static final Pattern SYNTAX = Pattern.compile(
-            "(?<scheme>(?i:https?))://(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>[0-9]{0,9}))?/?(?<rest>[^#]*)(?:#(?<pin>.*))?");
+            "(?<scheme>(?i:https?))://(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>[0-9]{0,9}))?(?<path>/[^?#]*)?(?<rest>[^#]*)(?:#(?<pin>.*))?");
 
     private static final Pattern HOST = Pattern.compile("\\[.+]|[\\p{L}\\p{N}._-]+");
     private static final String EXAMPLE = "expected http://HOST:PORT or https://HOST:PORT";
@@ -34,6 +34,8 @@ public record TrackerAddress(boolean secure, String host, int port, CertificateP
         String host = url.group("host").toLowerCase(Locale.ROOT);
         if (!HOST.matcher(host).matches() || HttpUrl.parse("http://" + host) == null)
             throw wrong(text, "invalid host; " + EXAMPLE);
+        String path = url.group("path");
+        if (path != null && !path.equals("/")) throw new PathPrefixException(text, path);
         if (!url.group("rest").isEmpty()) throw wrong(text, "unexpected text after the host; " + EXAMPLE);
         int port = hasPort(text) ? Integer.parseInt(url.group("port")) : DEFAULT_PORT;
         if (port == 0 || port > 65_535) throw wrong(text, "the port must be from 1 to 65535");

@@ -359,7 +359,9 @@ public final class TrackerClient implements AutoCloseable {
     private TrackerHttp.Answer answer(String method, Query query, byte[] json) throws TrackerException {
         String used = token;
         TrackerHttp.Answer answer = http.send(method, query.toString(), json, used);
-        boolean isRenewed = answer.status() == TrackerProblemException.UNAUTHORIZED && renewal.await(used);
+        boolean isRenewed = answer.status() == TrackerProblemException.UNAUTHORIZED
+                && !Answers.isForeign(answer)
+                && renewal.await(used);
         return isRenewed ? http.send(method, query.toString(), json, token) : answer;
     }
 

@@ -90,6 +90,14 @@ final class TrackerHttp implements AutoCloseable {
      * @param retryAfterMillis 0 where the tracker named no time
      */
     record Answer(TrackerAddress from, int status, byte[] body, long retryAfterMillis, boolean isRepeat) {
+        boolean isSuccess() {
+            return status >= 200 && status < 300;
+        }
+
+        boolean isTooLarge() {
+            return status == 413;
+        }
+
         boolean isUnavailable() {
             return status == 502 || status == 503 || status == 504;
         }
@@ -113,15 +121,15 @@ final class TrackerHttp implements AutoCloseable {
                 TrackerAddress address = asked.get(at);
                 try {
                     Answer answer = once(address, method, path, body, token, mayHaveArrived);
-                    if (!answer.isUnavailable() && !isWorthWaitingFor(answer)) {
+                    if (!Answers.isOutage(answer) && !isWorthWaitingFor(answer)) {
                         if (asked == addresses) preferred = at;
                         return answer;
                     }
-                    unavailable = answer;
+                    unavailable = moreTelling(unavailable, answer);
                     mayHaveArrived = true;
-                    failures.put(address, ConnectFailures.unavailable(address, answer.status()));
+                    failures.put(address, ConnectFailures.unavailable(answer));
                     // Another tracker would have to count as well: it is this peer that must slow down.
-                    if (answer.isTooMany()) break;
+                    if (isWorthWaitingFor(answer)) break;
                 } catch (TrackerUntrustedException e) {
                     untrusted = e; // another address may lead to a tracker that is known
                 } catch (TrackerException e) {
@@ -141,13 +149,18 @@ final class TrackerHttp implements AutoCloseable {
         throw unreachable(asked, failures, last);
     }
 
+    /** The later answer, unless a proxy's page would hide a tracker's own reason. */
+    private static Answer moreTelling(Answer earlier, Answer later) {
+        return earlier != null && !Answers.isForeign(earlier) && Answers.isForeign(later) ? earlier : later;
+    }
+
     /** Sends an anonymous GET to each address once, and returns the answers. If none is available, it retries as {@link #send} does. */
     List<Answer> getFromEach(String path) throws TrackerException {
         List<Answer> answers = new ArrayList<>();
         for (TrackerAddress address : addresses) {
             try {
                 Answer answer = once(address, "GET", path, null, null, false);
-                if (!answer.isUnavailable()) answers.add(answer);
+                if (!Answers.isOutage(answer)) answers.add(answer);
             } catch (IOException e) {
                 // This tracker is down or untrusted. If all are, send reports why.
             }

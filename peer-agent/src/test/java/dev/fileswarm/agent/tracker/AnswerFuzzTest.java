@@ -71,7 +71,7 @@ class AnswerFuzzTest {
     void a_strange_problem_is_a_problem_or_an_unreadable_answer(int status) {
         Mutations.ofTexts(
                         status,
-                        "{\"type\":\"urn:x\",\"title\":\"T\",\"status\":404,\"detail\":\"D\",\"code\":\"unknown-peer\","
+                        "{\"type\":\"urn:fileswarm:problem:x\",\"title\":\"T\",\"status\":404,\"detail\":\"D\",\"code\":\"unknown-peer\","
                                 + "\"errors\":[{\"field\":\"f\",\"message\":\"m\"}]}",
                         "<html>no</html>")
                 .feed(INPUTS, body -> {

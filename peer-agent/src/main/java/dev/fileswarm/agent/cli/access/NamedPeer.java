@@ -8,8 +8,8 @@ import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.TrackerException;
 import dev.fileswarm.agent.tracker.TrackerProblemException;
-import dev.fileswarm.agent.tracker.TrackerUnreachableException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +23,8 @@ public final class NamedPeer {
     public static void require(Invocation invocation, PeerName name) throws IOException {
         try {
             find(invocation, name);
-        } catch (TrackerUnreachableException e) {
+        } catch (TrackerException e) {
+            if (!e.isPassing()) throw e;
             // what is asked next says so, or does without
         }
     }

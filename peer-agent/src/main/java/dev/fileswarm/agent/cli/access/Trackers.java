@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.tracker.PathPrefixException;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerProbe;
 import dev.fileswarm.agent.tracker.TrackerProxy;
@@ -97,6 +98,8 @@ public final class Trackers {
         for (String text : texts) {
             try {
                 addresses.add(TrackerAddress.parse(text));
+            } catch (PathPrefixException e) {
+                throw CommandFailure.usage(where.get() + ": " + e.getMessage(), PathPrefixException.ADVICE);
             } catch (IllegalArgumentException e) {
                 throw CommandFailure.usage(
                         where.get() + ": " + e.getMessage(), "use an address such as http://127.0.0.1:8420");

@@ -35,7 +35,9 @@ final class TrackerFailures {
                 CommandFailure.failed(
                         "not-a-tracker",
                         odd.getMessage(),
-                        "another service may use that address, or the tracker's version is incompatible",
+                        odd.isPassing()
+                                ? "the tracker is down, or that server does not forward /api/v1/ to it"
+                                : "another service may use that address, or the tracker's version is incompatible",
                         Advice.of("use the address that the tracker printed; see the current one: ")
                                 .command("paths"));
         };

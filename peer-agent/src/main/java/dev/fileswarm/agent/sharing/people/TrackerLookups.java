@@ -20,7 +20,6 @@ import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerUnreachableException;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -120,7 +119,8 @@ public final class TrackerLookups implements LookupService {
         try {
             addByName(found, text, owner);
             if (ContentId.looksLikePrefix(digits)) addByPrefix(found, digits);
-        } catch (TrackerUnreachableException e) {
+        } catch (TrackerException e) {
+            if (!e.isPassing()) throw e;
             found.clear();
             addCached(found, text, owner);
             if (found.isEmpty()) throw e;
@@ -215,8 +215,8 @@ public final class TrackerLookups implements LookupService {
             }
             List<String> names = tracker.read(client -> client.content(content)).names();
             if (!names.isEmpty()) return names.getFirst();
-        } catch (TrackerUnreachableException e) {
-            if (file.name() == null) throw e;
+        } catch (TrackerException e) {
+            if (!e.isPassing() || file.name() == null) throw e;
         }
         return Objects.requireNonNullElse(file.name(), content.shortForm());
     }

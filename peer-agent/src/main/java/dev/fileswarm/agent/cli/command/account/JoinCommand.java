@@ -26,6 +26,7 @@ import dev.fileswarm.agent.sharing.artifact.Handover;
 import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.JoinLink;
 import dev.fileswarm.agent.tracker.MemberClient;
+import dev.fileswarm.agent.tracker.PathPrefixException;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -227,6 +228,8 @@ public final class JoinCommand extends Command {
         }
         try {
             return JoinLink.parse(link);
+        } catch (PathPrefixException e) {
+            throw CommandFailure.usage(e.getMessage(), PathPrefixException.ADVICE);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(e.getMessage(), howToWriteIt());
         }

@@ -185,13 +185,22 @@ class JoinCommandTest {
     }
 
     @Test
+    void a_path_prefix_is_named_with_what_the_proxy_must_do() {
+        String url = tracker.url() + "/swarm/";
+
+        assertThat(List.of(fileswarm.run("join", url + "#." + SECRET), fileswarm.run("list", "--tracker", url)))
+                .allSatisfy(ran -> {
+                    assertThat(ran.status()).isEqualTo(2);
+                    assertThat(ran.err())
+                            .contains("path prefix \"/swarm/\"", "forward /api/v1/")
+                            .doesNotContain(SECRET);
+                });
+    }
+
+    @Test
     void a_port_that_has_no_interface_is_told_of() throws IOException {
         try (MockWebServer health = new MockWebServer()) {
-            health.enqueue(new MockResponse.Builder()
-                    .code(404)
-                    .addHeader("Content-Type", "application/problem+json")
-                    .body("{\"code\":\"not-found\",\"status\":404,\"detail\":\"No such path.\"}")
-                    .build());
+            health.enqueue(FakeTracker.problem(404, "not-found", "No such path."));
             health.start();
             var joined = fileswarm.run("join", "http://127.0.0.1:" + health.getPort());
 
