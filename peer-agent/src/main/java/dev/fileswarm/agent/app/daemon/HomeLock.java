@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -40,9 +41,7 @@ public final class HomeLock implements AutoCloseable {
      * not for looking again and again.
      */
     public static boolean isHeld(Path home) throws IOException {
-        Optional<HomeLock> free = tryLock(home.resolve(FILE));
-        if (free.isPresent()) free.get().close();
-        return free.isEmpty();
+        return !runIfFree(home.resolve(FILE), () -> {});
     }
 
     /**
@@ -52,10 +51,21 @@ public final class HomeLock implements AutoCloseable {
      * @return whether it was left
      */
     public static boolean deleteIfLeft(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file.resolveSibling(FILE), StandardOpenOption.READ);
+        return runIfFree(file.resolveSibling(FILE), () -> Files.deleteIfExists(file));
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    /** Takes a shared lock, so that two commands that look at once do not take each other for an agent. Returns whether it was free. */
+    private static boolean runIfFree(Path lockFile, Action action) throws IOException {
+        try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.READ);
                 FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
             if (free == null) return false;
-            Files.deleteIfExists(file);
+            action.run();
+            return true;
+        } catch (NoSuchFileException e) {
             return true;
         } catch (OverlappingFileLockException e) {
             return false;

@@ -35,7 +35,7 @@ public final class LocalApi implements AutoCloseable {
         });
         server.start("127.0.0.1", 0);
         this.address = new LocalApiAddress(
-                server.port(), token, ProcessHandle.current().pid(), LocalApiAddress.REVISION);
+                server.port(), token, ProcessHandle.current().pid(), LocalApiAddress.REVISION, AgentHost.current());
         address.write(addressFile);
     }
 

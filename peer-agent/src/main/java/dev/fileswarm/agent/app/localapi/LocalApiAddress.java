@@ -19,8 +19,9 @@ import tools.jackson.core.JacksonException;
  * @param token what a request must show
  * @param pid the agent's process
  * @param revision of the agent's local API; 0 up to release 0.2.0
+ * @param host null from earlier releases, and where the system does not tell
  */
-public record LocalApiAddress(int port, String token, long pid, int revision) {
+public record LocalApiAddress(int port, String token, long pid, int revision, AgentHost host) {
     /** Raise it in a release that changes what a call takes, returns or guarantees. */
     public static final int REVISION = 5;
 
@@ -36,15 +37,23 @@ public record LocalApiAddress(int port, String token, long pid, int revision) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(random);
     }
 
-    /** What the file says, if its agent is alive. */
+    /** What the file says, if its agent is alive on this host. */
     public static Optional<LocalApiAddress> read(Path file) throws IOException {
+        Optional<LocalApiAddress> address = parse(file).filter(found -> !found.isOfOtherHost() && found.isOfProcess());
+        // After a restart of the machine, another program soon has the number of an agent that was killed.
+        boolean isLeft = address.isPresent() && !OWN.contains(address.get().token) && HomeLock.deleteIfLeft(file);
+        return isLeft ? Optional.empty() : address;
+    }
+
+    /** The name of the host whose agent wrote the file, unless that is this host. The agent may have ended. */
+    public static Optional<String> otherHost(Path file) throws IOException {
+        return parse(file).filter(LocalApiAddress::isOfOtherHost).map(address -> address.host.name());
+    }
+
+    private static Optional<LocalApiAddress> parse(Path file) throws IOException {
         if (Files.isDirectory(file)) return Optional.empty(); // an agent that starts says that it is in the way
         try {
-            LocalApiAddress address = StreamFormat.JSON.readValue(Files.readAllBytes(file), LocalApiAddress.class);
-            if (address == null || !address.isOfProcess()) return Optional.empty();
-            // After a restart of the machine, another program soon has the number of an agent that was killed.
-            boolean isLeft = !OWN.contains(address.token) && HomeLock.deleteIfLeft(file);
-            return isLeft ? Optional.empty() : Optional.of(address);
+            return Optional.ofNullable(StreamFormat.JSON.readValue(Files.readAllBytes(file), LocalApiAddress.class));
         } catch (NoSuchFileException | JacksonException e) {
             return Optional.empty(); // none, or one that a dying agent did not get to write: nobody answers there
         }
@@ -53,6 +62,10 @@ public record LocalApiAddress(int port, String token, long pid, int revision) {
     /** The scheme, host and port of the server. */
     public String origin() {
         return "http://127.0.0.1:" + port;
+    }
+
+    private boolean isOfOtherHost() {
+        return host != null && host.isOther();
     }
 
     private boolean isOfProcess() {

@@ -78,6 +78,7 @@ public final class BackgroundAgent {
             AgentUpgrade.restartIfOutdated(invocation);
             Optional<AgentService> running = running(invocation.home());
             if (running.isPresent()) return running.get();
+            SharedHome.refuse(invocation.home());
             if (invocation.isJob()) throw new InterruptedException(); // only a signal ends the agent of a job
             String name = invocation.config().name().orElseThrow(() -> noName(invocation));
             SignedOut.refuse(invocation);
@@ -198,6 +199,7 @@ public final class BackgroundAgent {
             if (!alive && HomeLock.isHeld(home.folder()))
                 isOthers = true; // another command was quicker: its agent serves
             else if (!alive) throw notStarted(loggedBytes, log);
+            if (isOthers) SharedHome.refuse(home);
             long takenNanos = System.nanoTime() - startNanos;
             if (takenNanos > START_LIMIT_NANOS) {
                 process.destroy();

@@ -34,6 +34,7 @@ public final class HomeState {
             throws IOException, AgentException, InterruptedException {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
+            SharedHome.refuse(home);
             try {
                 Optional<AgentService> agent = BackgroundAgent.running(home);
                 return agent.isPresent() ? fromAgent.make(agent.get()) : fromStore.read(home.storeFolder());

@@ -57,6 +57,7 @@ public final class Leaving {
      * @return whether one was running
      */
     public static boolean stopAgent(Invocation invocation) throws IOException, InterruptedException {
+        SharedHome.refuse(invocation.home());
         Optional<LocalApiAddress> address =
                 LocalApiAddress.read(invocation.home().agentFile());
         if (address.isPresent()) stop(address.get(), invocation.home());

@@ -63,6 +63,7 @@ public final class OwnAgent {
             throws IOException, AgentException {
         Home home = invocation.home();
         PrivateFiles.createFolder(home.folder());
+        SharedHome.takeOver(home);
         BoundedLog log = new BoundedLog(home.agentLog());
         return Agent.start(
                 settings,

@@ -15,7 +15,8 @@ class LocalApiClientTest {
     @Timeout(30)
     void a_call_with_a_read_timeout_does_not_wait_for_a_silent_agent() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            LocalApiAddress address = new LocalApiAddress(silent.getLocalPort(), "token", 1, LocalApiAddress.REVISION);
+            LocalApiAddress address =
+                    new LocalApiAddress(silent.getLocalPort(), "token", 1, LocalApiAddress.REVISION, null);
             AgentService agent = new LocalApiClient(address, Duration.ofMillis(50)).agent();
 
             assertThatThrownBy(agent::stop).isInstanceOf(SocketTimeoutException.class);

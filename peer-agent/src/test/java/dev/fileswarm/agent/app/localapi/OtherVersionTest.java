@@ -52,7 +52,7 @@ class OtherVersionTest {
 
     private AgentService clientOf(int revision) {
         return new LocalApiClient(new LocalApiAddress(
-                        agent.port(), "token", ProcessHandle.current().pid(), revision))
+                        agent.port(), "token", ProcessHandle.current().pid(), revision, null))
                 .agent();
     }
 

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
+import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.Answers;
@@ -156,6 +157,7 @@ final class KeyChange {
     }
 
     private void requireNoAgent() throws IOException {
+        SharedHome.refuse(home);
         if (BackgroundAgent.running(home).isPresent())
             throw CommandFailure.failed("home-in-use", "this home's agent is running", null, Advice.ofCommand("stop"));
     }

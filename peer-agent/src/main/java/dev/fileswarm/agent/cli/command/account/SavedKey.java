@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
+import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.Names;
@@ -114,6 +115,7 @@ final class SavedKey {
                     Advice.of("restore the key beside it: ")
                             .commandAs(name.value(), "join 'LINK' --name " + name + " --key FILE"));
         }
+        SharedHome.refuse(invocation.home());
         if (BackgroundAgent.running(invocation.home()).isPresent())
             throw CommandFailure.failed(
                     "home-in-use", "this home's agent is running with another key", null, Advice.ofCommand("stop"));

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.MetricsAddress;
 import dev.fileswarm.agent.cli.access.OwnAgent;
+import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
 import dev.fileswarm.agent.cli.home.Home;
@@ -181,6 +182,7 @@ final class Examination {
                             "ls -ld " + folder)
                     .onTerminal("cannot write to " + folder);
         }
+        SharedHome.refuse(home);
         StartCheck.checkFiles(settings, BackgroundAgent.running(home).isPresent());
         return Finding.fine("home", home.folder().toString());
     }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.agent;
 import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -53,7 +54,8 @@ public final class StatusCommand extends Command {
         return status.udpPort() == null ? tcp : tcp + " and UDP port " + status.udpPort();
     }
 
-    private ExitStatus notRunning() {
+    private ExitStatus notRunning() throws IOException {
+        SharedHome.describe(home()).ifPresent(output()::warn);
         output().line(output().wording("the agent is not running", "no agent runs for " + home().folder()));
         output().result(Map.of("running", false, "home", home().folder()));
         return ExitStatus.OK;

@@ -1,0 +1,35 @@
+package dev.fileswarm.agent.app.localapi;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machine or container that an agent runs on.
+ *
+ * @param loopbackId the same for all processes that share a loopback interface, and so can reach the agent
+ */
+@NullMarked
+public record AgentHost(String name, String loopbackId) {
+    /** Null on a system without Linux's {@code /proc}. */
+    static @Nullable AgentHost current() {
+        try {
+            Path networkNamespace = Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
+            return new AgentHost(kernelValue("hostname"), kernelValue("random/boot_id") + " " + networkNamespace);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Both fields must differ: a running host can be renamed, and a sandbox may make up its ids. */
+    boolean isOther() {
+        AgentHost here = current();
+        return here != null && !here.name.equals(name) && !here.loopbackId.equals(loopbackId);
+    }
+
+    private static String kernelValue(String name) throws IOException {
+        return String.join("", Files.readAllLines(Path.of("/proc/sys/kernel", name)));
+    }
+}
