@@ -1,9 +1,12 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.artifact.SuccessionStore.Pending;
 import dev.fileswarm.tracker.audit.AuditAction;
+import dev.fileswarm.tracker.audit.AuditEntry;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.peer.CallerHost;
+import dev.fileswarm.tracker.peer.KeyChange;
 import dev.fileswarm.tracker.peer.KeyChanges;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
@@ -15,11 +18,17 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /** Checks, applies and lists the changes of an owner's key. */
 @Component
 class Successions {
+    private static final Logger LOG = LoggerFactory.getLogger(Successions.class);
+    private static final long SWEEP_EVERY_MILLIS = 60_000;
+
     private final SuccessionStore store;
     private final SuccessionReviews reviews;
     private final KeyChanges keyChanges;
@@ -48,12 +57,24 @@ class Successions {
         this.audit = audit;
     }
 
-    /** Repeating the last request changes nothing. */
+    /** Repeating the last request completes it if it was interrupted, and otherwise changes nothing. */
     SuccessionView apply(PeerName name, SuccessionRequest request, CallerHost host) {
         PeerInfo owner = peers.find(name)
                 .filter(member -> isApplied(member, request))
                 .orElseGet(() -> change(name, request, keyChanges.permit(request.joinSecret(), host)));
-        return SuccessionView.of(owner, request.toDocument(Membership.of(owner).text()), _ -> true);
+        SuccessionDocument succession = request.toDocument(Membership.of(owner).text());
+        store.findPending(succession.id()).ifPresent(this::settle);
+        return SuccessionView.of(owner, succession, _ -> true);
+    }
+
+    /** Completes interrupted changes. A repeated join does not send its request again once the new key can sign in. */
+    @Scheduled(initialDelay = SWEEP_EVERY_MILLIS, fixedDelay = SWEEP_EVERY_MILLIS)
+    void sweep() {
+        try {
+            store.allPending().forEach(this::settle);
+        } catch (RuntimeException e) {
+            LOG.debug("A sweep of successions failed and will be repeated", e);
+        }
     }
 
     List<SuccessionView> list(PeerName name, Caller caller) {
@@ -91,16 +112,28 @@ class Successions {
         keyChanges.requireUnused(succession.newKey());
         requireUnchanged(owner, request.state());
 
-        store.insert(succession);
-        keyChanges.commit(permit, succession.newKey(), succession.id());
-        audit.recordAs(
+        AuditEntry entry = audit.prepare(
                 owner.name().value(),
                 AuditAction.REPLACE_KEY,
                 owner.name().value(),
                 "invitation " + permit.invitationId() + (succession.formerSignature() == null ? ", without" : ", with")
                         + " the former key");
-        readers.startEpochs(owner); // the former key's writers could read until the commit
+        store.insert(succession);
+        store.savePending(new Pending(succession.id(), name.value(), owner.key(), permit.invitationId(), entry));
+        keyChanges.commit(permit, succession.newKey(), succession.id());
         return owner;
+    }
+
+    /** Completes a change that has taken effect, and forgets one that no longer can. Every step can be repeated. */
+    private void settle(Pending change) {
+        PeerInfo owner = peers.find(new PeerName(change.owner())).orElse(null);
+        if (owner != null && change.formerKey().equals(owner.key())) return;
+        if (owner != null && owner.keyChanges().contains(new KeyChange(change.formerKey(), change.id()))) {
+            readers.startEpochs(owner); // the former key's writers could read until the commit
+            keyChanges.markUsed(change.invitation());
+            audit.write(change.entry());
+        }
+        store.deletePending(change);
     }
 
     private void requireUnchanged(PeerInfo owner, @Nullable String reviewed) {

@@ -22,7 +22,8 @@ public enum AuditAction {
     RETRY,
     DELETE,
     WRITERS,
-    READERS;
+    READERS,
+    RESTORE;
 
     /** Such as {@code group-add}. */
     public String text() {

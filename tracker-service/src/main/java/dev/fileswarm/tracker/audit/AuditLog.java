@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.audit;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import com.mongodb.client.MongoDatabase;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
@@ -15,10 +16,13 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,18 +45,20 @@ public class AuditLog implements StoreIndexes {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
     private static final int MAX_TEXT_LENGTH = 500;
-    private static final long TRIM_EVERY_MILLIS = 60_000;
+    private static final long SWEEP_EVERY_MILLIS = 60_000;
     private static final String AFTER_ALL_IDS = "~";
     private static final String OPERATOR = "(operator)";
+    private static final int MAX_UNSTORED = 1_000;
+
+    /** Orders the entries of one millisecond. The random start keeps the ids of different trackers apart. */
+    private static final AtomicLong SEQUENCE = new AtomicLong(new SecureRandom().nextLong());
 
     private final MongoOperations mongo;
     private final RequestOrigin origin;
     private final Limits limits;
     private final Clock clock;
-    private final Set<AuditAction> untrimmed = ConcurrentHashMap.newKeySet();
-
-    /** Orders the entries of one millisecond. The random start keeps the ids of different trackers apart. */
-    private final AtomicLong sequence = new AtomicLong(new SecureRandom().nextLong());
+    private final Set<String> untrimmed = ConcurrentHashMap.newKeySet();
+    private final Queue<AuditEntry> unstored = new ArrayBlockingQueue<>(MAX_UNSTORED);
 
     AuditLog(MongoOperations mongo, RequestOrigin origin, Limits limits, Clock clock) {
         this.mongo = mongo;
@@ -75,15 +81,31 @@ public class AuditLog implements StoreIndexes {
 
     /** Like {@link #record}, for an actor that the request's token does not name. */
     public void recordAs(String actor, AuditAction action, String subject, @Nullable String detail) {
+        AuditEntry entry = prepare(actor, action, subject, detail);
+        try {
+            write(entry);
+        } catch (RuntimeException e) {
+            // The change has been made, so its request must not fail.
+            String fate = unstored.offer(entry) ? "is tried again in a minute" : "is only in this log";
+            LOG.warn("Could not store the audit entry for {} {}, which {}", entry.action(), entry.subject(), fate, e);
+        }
+    }
+
+    /** Describes a change that the current request is about to make, for a later {@link #write}. */
+    public AuditEntry prepare(String actor, AuditAction action, String subject, @Nullable String detail) {
         Instant now = clock.instant();
-        AuditEntry entry = new AuditEntry(
-                "%012x-%016x".formatted(now.toEpochMilli(), sequence.incrementAndGet()),
+        return new AuditEntry(
+                nextId(now),
                 now,
                 action.text(),
                 printable(actor),
                 origin.address().orElse(null),
                 printable(subject),
                 detail == null ? null : printable(detail));
+    }
+
+    /** Fails if the store does. Repeating it stores no second entry. */
+    public void write(AuditEntry entry) {
         LOG.info(
                 "{} {} by {}{}{}",
                 entry.action(),
@@ -91,13 +113,18 @@ public class AuditLog implements StoreIndexes {
                 entry.actor(),
                 entry.address() == null ? "" : " from " + entry.address(),
                 entry.detail() == null ? "" : ": " + entry.detail());
-        try {
-            BulkInsert.one(mongo, entry);
-            untrimmed.add(action);
-        } catch (RuntimeException e) {
-            // The change has been made, so its request must not fail.
-            LOG.warn("Could not store the audit entry for {} {}", entry.action(), entry.subject(), e);
-        }
+        store(entry);
+    }
+
+    /** Records a restore, which happens before a tracker runs on the store. */
+    public static void recordRestore(MongoDatabase store, String cluster, String takenAt, Instant now) {
+        store.getCollection(COLLECTION)
+                .insertOne(new Document("_id", nextId(now))
+                        .append("time", now)
+                        .append("action", AuditAction.RESTORE.text())
+                        .append("actor", OPERATOR)
+                        .append("subject", printable(cluster))
+                        .append("detail", printable("the backup of " + takenAt)));
     }
 
     /**
@@ -120,17 +147,27 @@ public class AuditLog implements StoreIndexes {
                 mongo.find(query.limit(limit + 1), AuditEntry.class), limit, entry -> Cursor.AUDIT.behind(entry.id()));
     }
 
-    @Scheduled(fixedDelay = TRIM_EVERY_MILLIS)
-    synchronized void trim() {
+    /** Stores the entries that the store has not taken, and removes the surplus. */
+    @Scheduled(fixedDelay = SWEEP_EVERY_MILLIS)
+    synchronized void sweep() {
         try {
+            while (!unstored.isEmpty()) {
+                store(unstored.element());
+                unstored.remove();
+            }
             for (AuditAction action : AuditAction.values()) {
-                if (!untrimmed.remove(action)) continue;
+                if (!untrimmed.remove(action.text())) continue;
                 trim(action, where("actor").is(OPERATOR));
                 trim(action, where("actor").ne(OPERATOR));
             }
         } catch (RuntimeException e) {
-            LOG.debug("Could not trim the audit log; the next entry causes another attempt", e);
+            LOG.debug("A sweep of the audit log failed", e);
         }
+    }
+
+    private void store(AuditEntry entry) {
+        BulkInsert.missingEntities(mongo, COLLECTION, List.of(entry));
+        untrimmed.add(entry.action());
     }
 
     private void trim(AuditAction action, Criteria actors) {
@@ -145,6 +182,10 @@ public class AuditLog implements StoreIndexes {
                             .addCriteria(actors),
                     AuditEntry.class);
         }
+    }
+
+    private static String nextId(Instant now) {
+        return "%012x-%016x".formatted(now.toEpochMilli(), SEQUENCE.incrementAndGet());
     }
 
     private static Query newestFirst(Criteria criteria) {

@@ -154,8 +154,8 @@ public class Invitations implements StoreIndexes {
     }
 
     /** Records that an invitation for one use has had it. */
-    public void markUsed(Invitation invitation) {
-        update(where("id").is(invitation.id()), new Update().set("used", 1L));
+    public void markUsed(String id) {
+        update(where("id").is(id), new Update().set("used", 1L));
     }
 
     /** Returns a use that admitted no machine. */

@@ -98,7 +98,11 @@ public class KeyChanges {
         presence.tell(new PeerEvent.KeyRetired(Membership.of(member)));
         if (!peers.changeKey(member, Text.bytes(newKey), new KeyChange(member.key(), succession)))
             throw outdated(permit.invitation);
-        invitations.markUsed(permit.invitation);
+    }
+
+    /** Shows the invitation of a committed change as used. Repeating it changes nothing. */
+    public void markUsed(String invitationId) {
+        invitations.markUsed(invitationId);
     }
 
     /** A key never returns, so this condition alone limits an invitation to one use. */

@@ -16,11 +16,15 @@ import dev.fileswarm.tracker.peer.PeerEvent;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -69,10 +73,7 @@ class SuccessionsTest {
         JsonNode chain = ben.api().get(successions()).is(200).json();
         assertThat(chain.findValuesAsString("formerKey")).containsExactly(ann.key(), next.key());
         assertThat(chain.findValues("formerSignature")).hasSize(1);
-        assertThat(operator()
-                        .get("/api/v1/audit?action=replace-key&name=" + ann.name())
-                        .at("/items/0/detail"))
-                .endsWith("without the former key");
+        assertThat(auditedChanges().at("/0/detail").asString()).endsWith("without the former key");
     }
 
     @Test
@@ -144,23 +145,36 @@ class SuccessionsTest {
     void a_change_that_fails_before_the_swap_locks_the_name_and_can_be_repeated() {
         makePrivate();
         Map<String, Object> request = with("state", review().text("state"));
-        ApplicationListener<?> failure = ApplicationListener.forPayload(event -> {
-            if (event instanceof PeerEvent.KeyRetired retired
-                    && retired.name().value().equals(ann.name()))
-                throw new DataAccessResourceFailureException("the store is down");
-        });
-        ApplicationEventMulticaster events = tracker().bean(ApplicationEventMulticaster.class);
-        events.addApplicationListener(failure);
-        try {
-            post(request).is(503);
-        } finally {
-            events.removeApplicationListener(failure);
-        }
+        failAt(
+                event -> event instanceof PeerEvent.KeyRetired retired
+                        && retired.name().value().equals(ann.name()),
+                request);
+        tracker().bean(Successions.class).sweep();
+        assertThat(auditedChanges()).isEmpty();
 
         ann.signIn(0, 0).isProblem(403, "banned");
         assertThat(ben.api().get(successions()).json().path("items")).isEmpty();
         post(request).is(200);
         next.signIn(0, 0).is(201);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_change_that_fails_after_the_swap_is_completed_once(boolean isRepeated) {
+        makePrivate();
+        Map<String, Object> request = request();
+        AtomicLong atFailure = new AtomicLong();
+        failAt(event -> event instanceof ReadersChanged && hasNewKey() && atFailure.compareAndSet(0, epoch()), request);
+
+        if (isRepeated) post(request).is(200);
+        else tracker().bean(Successions.class).sweep();
+
+        long after = epoch();
+        assertThat(after).isGreaterThan(atFailure.get());
+        assertThat(auditedChanges().findValuesAsString("address")).containsExactly("127.0.0.1");
+        post(request).is(200);
+        assertThat(epoch()).isEqualTo(after);
+        assertThat(auditedChanges()).hasSize(1);
     }
 
     @Test
@@ -333,6 +347,32 @@ class SuccessionsTest {
 
     private Api.Answer post(Map<String, Object> request) {
         return tracker().api().post(successions(), request);
+    }
+
+    /** Posts a request, during which the store fails at an event. */
+    private void failAt(Predicate<Object> isEvent, Map<String, Object> request) {
+        ApplicationListener<?> failure = ApplicationListener.forPayload(event -> {
+            if (isEvent.test(event)) throw new DataAccessResourceFailureException("the store is down");
+        });
+        ApplicationEventMulticaster events = tracker().bean(ApplicationEventMulticaster.class);
+        events.addApplicationListener(failure);
+        try {
+            post(request).is(503);
+        } finally {
+            events.removeApplicationListener(failure);
+        }
+    }
+
+    private boolean hasNewKey() {
+        return next.key().equals(ben.api().get("/api/v1/peers/" + ann.name()).text("key"));
+    }
+
+    private JsonNode auditedChanges() {
+        return operator()
+                .get("/api/v1/audit?action=replace-key&name=" + ann.name())
+                .is(200)
+                .json()
+                .path("items");
     }
 
     private void replace() {

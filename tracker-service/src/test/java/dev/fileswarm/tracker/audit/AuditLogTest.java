@@ -2,18 +2,25 @@ package dev.fileswarm.tracker.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.MongoTimeoutException;
+import com.mongodb.client.MongoCollection;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestInvitation;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.limit.Limits;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.springframework.data.mongodb.MongoDatabaseFactory;
+import org.springframework.data.mongodb.core.MongoTemplate;
 
 /** The audit log, as the operator reads it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -42,6 +49,28 @@ class AuditLogTest {
     }
 
     @Test
+    void an_entry_that_the_store_has_not_taken_is_stored_later() {
+        AtomicBoolean isDown = new AtomicBoolean(true);
+        MongoTemplate store = new MongoTemplate(tracker.bean(MongoDatabaseFactory.class)) {
+            @Override
+            public MongoCollection<Document> getCollection(String name) {
+                if (isDown.get()) throw new MongoTimeoutException("the store is down");
+                return super.getCollection(name);
+            }
+        };
+        AuditLog log =
+                new AuditLog(store, tracker.bean(RequestOrigin.class), tracker.bean(Limits.class), tracker.clock());
+        log.recordAs("late", AuditAction.LEAVE, "late", null);
+        log.sweep();
+        assertThat(values("name=late", "action")).isEmpty();
+
+        isDown.set(false);
+        log.sweep();
+
+        assertThat(values("name=late", "action")).containsExactly("leave");
+    }
+
+    @Test
     void records_who_did_what_from_where() {
         TestInvitation.create(tracker).join("Ann.1");
         TestPeer.registered(tracker.api(), "ann-1");
@@ -63,7 +92,7 @@ class AuditLogTest {
         operator.put("/api/v1/bans/flooder").is(204);
         for (int i = 1; i <= 8; i++) log.record(AuditAction.PUSH, "flooder/junk", "v" + i);
 
-        log.trim();
+        log.sweep();
 
         assertThat(values("action=push", "detail")).containsExactly("v8", "v7", "v6", "v5", "v4");
         assertThat(values("name=flooder", "action")).hasSize(6).endsWith("ban");
@@ -76,7 +105,7 @@ class AuditLogTest {
         for (int i = 1; i <= 6; i++) operator.put(readers + "operator" + i).is(200);
         for (int i = 1; i <= 8; i++) owner.api().put(readers + "own" + i).is(200);
 
-        tracker.bean(AuditLog.class).trim();
+        tracker.bean(AuditLog.class).sweep();
 
         assertThat(values("action=readers", "actor"))
                 .hasSize(10)

@@ -36,6 +36,7 @@ class QueriesOnGivenStoreTest extends QueriesTest {
             "find versions: filter {}",
             "find writers: filter {}",
             "find readers: filter {}",
+            "find pendingSuccessions: filter {}",
             "find subscriptions: filter {}",
             "find subscriberReports: filter {}",
             "find rollouts: filter {}",
@@ -54,7 +55,9 @@ class QueriesOnGivenStoreTest extends QueriesTest {
 
     @Override
     void enlarge(MongoDatabase database) {
-        assertThat(CopiedDocuments.fill(database)).as("nothing to copy").isSubsetOf("feedWriters");
+        assertThat(CopiedDocuments.fill(database))
+                .as("nothing to copy")
+                .isSubsetOf("feedWriters", "pendingSuccessions");
     }
 
     @Override
