@@ -10,6 +10,7 @@ import com.mongodb.client.model.Sorts;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
@@ -20,12 +21,17 @@ import org.slf4j.LoggerFactory;
 public final class DatabaseCopy {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseCopy.class);
 
-    /** The collections that must agree with each other. A member's key is read after the records that it has signed. */
-    private static final List<String> CATALOG = List.of(
-            "artifacts", "versions", "readers", "writers", "rollouts", "tagMoves", "bans", "peers", "successions");
+    /** A tracker brings these up to date with the tags, so they may be older than the artifacts, but not newer. */
+    private static final List<String> BEFORE_ARTIFACTS = List.of("tagMoves", "rollouts");
 
-    /** Every push, tag move and removal changes an artifact, and every change of keys bans a key. */
-    private static final List<String> WATCHED = List.of("artifacts", "bans");
+    /** Lists and keys are read after the records that they protect or have signed. */
+    private static final List<String> AFTER_ARTIFACTS = List.of("readers", "writers", "bans", "peers", "successions");
+
+    /** The collections that must agree with each other. */
+    private static final List<String> CATALOG = Stream.of(
+                    BEFORE_ARTIFACTS, List.of(ArtifactCopy.ARTIFACTS, ArtifactCopy.VERSIONS), AFTER_ARTIFACTS)
+            .flatMap(List::stream)
+            .toList();
 
     private static final int MAX_ATTEMPTS = 30;
 
@@ -59,16 +65,18 @@ public final class DatabaseCopy {
         }
     }
 
-    /** Without a snapshot, a concurrent change could leave a tag without its version, or a replaced key without its ban. */
+    /** Starts over if the bans have changed, as in a change of keys, which could leave the replaced key without its ban. */
     private void copyCatalog() throws IOException {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             backup.startOver();
-            long before = checksumOfWatched();
-            CATALOG.forEach(this::addChanging);
-            if (checksumOfWatched() == before) return;
+            long before = checksumOfBans();
+            BEFORE_ARTIFACTS.forEach(this::addChanging);
+            ArtifactCopy.write(store, backup);
+            AFTER_ARTIFACTS.forEach(this::addChanging);
+            if (checksumOfBans() == before) return;
         }
-        throw new BackupException("artifacts changed during each of " + MAX_ATTEMPTS
-                + " attempts to copy them; pause the pushes, or run MongoDB as a replica set, which has snapshots");
+        throw new BackupException("bans changed during each of " + MAX_ATTEMPTS
+                + " attempts to copy them; try again, or run MongoDB as a replica set, which has snapshots");
     }
 
     /** In the order of storage, a document that is deleted and inserted again could be read twice, which no restore would accept. */
@@ -76,14 +84,10 @@ public final class DatabaseCopy {
         add(name, collection(name).find().sort(Sorts.ascending("_id")));
     }
 
-    private long checksumOfWatched() {
-        return WATCHED.stream().mapToLong(this::checksumOf).sum();
-    }
-
     /** A sum, so that the order of the documents does not matter. */
-    private long checksumOf(String name) {
+    private long checksumOfBans() {
         long sum = 0;
-        for (RawBsonDocument document : collection(name).find()) {
+        for (RawBsonDocument document : collection("bans").find()) {
             CRC32C checksum = new CRC32C();
             checksum.update(document.getByteBuffer().asNIO());
             sum += checksum.getValue();

@@ -13,19 +13,26 @@ import dev.fileswarm.tracker.GivenStore;
 import dev.fileswarm.tracker.Mongod;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.ReplicaSet;
+import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.TestVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.bson.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 
 /** A tracker writes between the reads of a backup. */
 @OnGivenStore
@@ -34,10 +41,34 @@ class DatabaseCopyOnGivenStoreTest {
     Path folder;
 
     @Test
-    void an_artifact_is_copied_with_its_version() throws IOException {
-        try (GivenStore store = GivenStore.fresh()) {
-            List<Integer> numbers = copyDuringPushes(store.uri(), 2);
-            assertThat(numbers).hasSize(2).containsOnly(numbers.getFirst());
+    void pushes_that_never_pause_leave_each_tag_with_its_version_and_nothing_later() throws IOException {
+        try (TestTracker tracker = TestTracker.startOnGivenStore(Map.of())) {
+            TestPeer ann = TestPeer.registered(tracker.api(), "ann");
+            AtomicInteger last = new AtomicInteger();
+            Runnable push = () -> TestVersion.of(ann, "model", last.incrementAndGet())
+                    .publish()
+                    .is(201);
+            push.run();
+            push.run();
+            IntConsumer removeTagged = _ -> {
+                push.run();
+                ann.api()
+                        .delete(TestVersion.path("ann", "model") + "/versions/" + (last.get() - 1))
+                        .is(204);
+            };
+
+            MultiValueMap<String, BsonDocument> copy = copy(
+                    tracker.property("spring.mongodb.uri"),
+                    beforeReads("versions", 1, removeTagged),
+                    beforeReads("versions", Integer.MAX_VALUE, _ -> push.run()),
+                    beforeReads("artifacts", Integer.MAX_VALUE, _ -> push.run()));
+
+            BsonDocument tag = copy.getFirst("artifacts").getDocument("latest");
+            assertThat(copy.get("versions"))
+                    .hasSize(tag.getNumber("number").intValue())
+                    .anyMatch(version -> tag.equals(version.get("tag")))
+                    .anyMatch(version -> version.getString("member").getValue().isEmpty());
+            assertThat(copy.getFirst("rollouts").getInt64("counter")).isLessThanOrEqualTo(tag.getInt64("counter"));
         }
     }
 
@@ -47,7 +78,8 @@ class DatabaseCopyOnGivenStoreTest {
         try (Mongod server = new Mongod(folder, "--replSet=rs0")) {
             server.admin(new Document("replSetInitiate", new Document()));
             String uri = "mongodb://" + server.host() + "/fileswarm?replicaSet=rs0&w=majority";
-            assertThat(copyDuringPushes(uri, Integer.MAX_VALUE)).containsExactly(0, 0);
+            assertThat(copyDuring(uri, "versions", Integer.MAX_VALUE, replacing("versions", "artifacts")))
+                    .containsExactly(0, 0);
         }
     }
 
@@ -76,10 +108,6 @@ class DatabaseCopyOnGivenStoreTest {
         }
     }
 
-    private List<Integer> copyDuringPushes(String uri, int pushes) throws IOException {
-        return copyDuring(uri, "versions", pushes, replacing("versions", "artifacts"));
-    }
-
     private static ObjIntConsumer<MongoDatabase> replacing(String... collections) {
         return (store, number) -> {
             for (String name : collections) {
@@ -92,30 +120,36 @@ class DatabaseCopyOnGivenStoreTest {
     /** Makes change 0 before the backup, and one more before each of its first reads of a collection. Returns the documents' numbers. */
     private List<Integer> copyDuring(String uri, String collection, int changes, ObjIntConsumer<MongoDatabase> change)
             throws IOException {
-        ConnectionString address = new ConnectionString(uri);
-        Path file = folder.resolve("backup");
-        try (MongoClient tracker = MongoClients.create(address)) {
-            MongoDatabase store = tracker.getDatabase(address.getDatabase());
+        try (MongoClient tracker = MongoClients.create(uri)) {
+            MongoDatabase store = tracker.getDatabase(new ConnectionString(uri).getDatabase());
             store.getCollection("cluster").insertOne(new Document("_id", "identity"));
             change.accept(store, 0);
-            MongoClientSettings settings = MongoClientSettings.builder()
-                    .applyConnectionString(address)
-                    .addCommandListener(beforeReads(collection, changes, number -> change.accept(store, number)))
-                    .build();
-            try (MongoClient reader = MongoClients.create(settings);
-                    BackupWriter backup = new BackupWriter(folder)) {
-                DatabaseCopy.write(reader, reader.getDatabase(store.getName()), backup);
-                backup.commit(file, Instant.EPOCH);
-            }
+            return copy(uri, beforeReads(collection, changes, number -> change.accept(store, number))).values().stream()
+                    .flatMap(List::stream)
+                    .filter(document -> document.containsKey("number"))
+                    .map(document -> document.getInt32("number").getValue())
+                    .toList();
         }
-        List<Integer> numbers = new ArrayList<>();
+    }
+
+    /** Takes a backup, and returns its documents by collection. */
+    private MultiValueMap<String, BsonDocument> copy(String uri, CommandListener... listeners) throws IOException {
+        ConnectionString address = new ConnectionString(uri);
+        Path file = folder.resolve("backup");
+        MongoClientSettings settings = MongoClientSettings.builder()
+                .applyConnectionString(address)
+                .commandListenerList(List.of(listeners))
+                .build();
+        try (MongoClient reader = MongoClients.create(settings);
+                BackupWriter backup = new BackupWriter(folder)) {
+            DatabaseCopy.write(reader, reader.getDatabase(address.getDatabase()), backup);
+            backup.commit(file, Instant.EPOCH);
+        }
+        MultiValueMap<String, BsonDocument> documents = new LinkedMultiValueMap<>();
         try (BackupFile backup = BackupFile.open(file)) {
-            backup.forEachDocument((_, document) -> {
-                if (document.containsKey("number"))
-                    numbers.add(document.getInt32("number").getValue());
-            });
+            backup.forEachDocument(documents::add);
         }
-        return numbers;
+        return documents;
     }
 
     private static CommandListener beforeReads(String collection, int reads, IntConsumer action) {
