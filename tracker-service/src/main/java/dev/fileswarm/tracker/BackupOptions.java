@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import dev.fileswarm.tracker.backup.BackupFolder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +88,15 @@ final class BackupOptions {
         Path target = Path.of(text);
         if (text.endsWith("/") && !Files.isDirectory(target))
             throw StartFailure.wrong("--backup " + text + ": no such folder; create it, or name a file");
-        return target;
+        if (Files.isDirectory(target)) return target;
+        if (Files.exists(target) && !Files.isRegularFile(target))
+            throw StartFailure.failed("--backup " + text + " is a pipe or a device; back up to a file, and copy that");
+        try {
+            // A backup gets its name by a rename, which would replace the link.
+            return Files.isSymbolicLink(target) ? target.toRealPath() : target;
+        } catch (IOException e) {
+            throw StartFailure.failed("--backup " + text + " is a broken link; create its target, or name a file");
+        }
     }
 
     private static Path requireFile(Path backup) {

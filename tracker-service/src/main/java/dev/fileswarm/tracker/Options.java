@@ -112,7 +112,9 @@ final class Options {
     }
 
     static Path readable(String option, Path file) {
-        if (Files.isReadable(file) && Files.isRegularFile(file)) return file;
+        if (Files.exists(file) && !Files.isRegularFile(file))
+            throw StartFailure.wrong("cannot read " + option + " " + file + ": not a regular file");
+        if (Files.isReadable(file)) return file;
         throw StartFailure.wrong("cannot read " + option + " " + file + "; check the path and its permissions");
     }
 }

@@ -20,6 +20,9 @@ import picocli.CommandLine;
         sortOptions = false,
         usageHelpWidth = 80)
 final class StoreCommand implements Runnable {
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec;
+
     @CommandLine.Option(
             names = "--port",
             paramLabel = "N",
@@ -35,6 +38,7 @@ final class StoreCommand implements Runnable {
 
     @Override
     public void run() {
+        PathOptions.check(spec);
         int number = Options.port("--port", port);
         Path folder = data == null ? DataFolder.open(Options.usualData()).store() : data;
         StoreRunner.run(number, folder, System.out);

@@ -161,6 +161,7 @@ final class TrackerCommand implements Runnable {
 
     @Override
     public void run() {
+        PathOptions.check(spec);
         TrackerOptions options = options(System.getenv());
         if (options.mongoUri() != null && options.mongoUri().exposesPassword()) warnOfPassword();
         backups.runOnce(options)

@@ -3,8 +3,6 @@ package dev.fileswarm.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.mongodb.client.MongoDatabase;
-import com.mongodb.client.model.Filters;
 import dev.fileswarm.tracker.backup.BackupFolder;
 import dev.fileswarm.tracker.backup.StoreIdentity;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
@@ -13,45 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.bson.Document;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Backups, restores and refused starts, on stores with a few documents and without Spring. */
 @Tag("slow")
-class BackupsTest {
-    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-
-    @TempDir
-    Path folder;
-
-    private Path file;
-
-    @BeforeEach
-    void backUpARunningStore() {
-        inStore("old", store -> {
-            store.getCollection("cluster").insertOne(new Document("_id", "identity").append("trackerId", "one"));
-            var peers = store.getCollection("peers");
-            peers.insertMany(List.of(new Document("_id", "anna"), new Document("_id", "gone")));
-            peers.replaceOne(Filters.eq("anna"), new Document("port", 7L));
-            peers.deleteOne(Filters.eq("gone"));
-            store.getCollection("tokens")
-                    .insertMany(List.of(
-                            new Document("_id", "operator"), new Document("_id", "session").append("peer", "anna")));
-            data("old").writeSecret(OperatorToken.FILE, "token");
-            file = backups("old").take(folder, NOW);
-        });
-    }
-
+class BackupsTest extends BackupFixture {
     @Test
     void a_restore_brings_back_the_current_documents_and_the_secrets() throws IOException {
         assertThat(backups("new").restore(file)).contains("cluster one", NOW.toString(), "bans");
@@ -110,6 +80,32 @@ class BackupsTest {
     }
 
     @Test
+    void a_backup_goes_where_a_link_points() throws IOException {
+        Path target =
+                Files.createFile(Files.createDirectory(folder.resolve("volume")).resolve("backup"));
+        Path link = Files.createSymbolicLink(folder.resolve("link"), target);
+
+        runOnce("--backup=" + link);
+
+        assertThat(link).isSymbolicLink();
+        backups("new").restore(target);
+        assertRestored("new");
+    }
+
+    @Test
+    void a_pipe_a_broken_link_and_a_missing_folder_get_no_backup() throws Exception {
+        Path pipe = folder.resolve("pipe");
+        assertThat(succeeds("mkfifo", pipe.toString())).isTrue();
+        Path missing = folder.resolve("unmounted/backup");
+        Path link = Files.createSymbolicLink(folder.resolve("link"), missing);
+
+        assertThatThrownBy(() -> runOnce("--backup=" + link)).hasMessageContaining("broken link");
+        assertThatThrownBy(() -> runOnce("--backup=" + pipe)).hasMessageContaining("a pipe or a device");
+        assertThatThrownBy(() -> runOnce("--backup=" + missing)).hasMessageContaining("no such file or folder");
+        assertThat(folder.toFile().list()).hasSize(4);
+    }
+
+    @Test
     void a_cluster_that_was_started_by_accident_displaces_no_backup() throws IOException {
         byte[] before = Files.readAllBytes(file);
         inStore(
@@ -160,8 +156,7 @@ class BackupsTest {
         Path journal = data("new").store().resolve("store.journal");
         // Reading this pipe blocks, so the restore cannot finish however late the kill comes.
         Path pipe = data("new").file(OperatorToken.FILE);
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
-                .isZero();
+        assertThat(succeeds("mkfifo", pipe.toString())).isTrue();
 
         Process restore =
                 RunningTracker.process(data("new").path(), "--restore=" + file).start();
@@ -278,32 +273,5 @@ class BackupsTest {
         byte[] copy = bytes.clone();
         copy[offset]++;
         return copy;
-    }
-
-    /** The steps of a tracker's start that need no Spring. */
-    private void open(String name, String... arguments) {
-        TrackerOptions options = options(name, arguments);
-        new TrackerProcess(options).close();
-        options.backups().ifPresent(StoreGuard::markChoiceUsed);
-    }
-
-    private void inStore(String name, Consumer<MongoDatabase> action) {
-        try (EmbeddedStore store = EmbeddedStore.openInProcess(data(name).store());
-                StoreAccess access = StoreAccess.to(store)) {
-            action.accept(access.database());
-        }
-    }
-
-    private DataFolder data(String name) {
-        return DataFolder.open(folder.resolve(name));
-    }
-
-    private Backups backups(String name, String... arguments) {
-        return new Backups(options(name, arguments));
-    }
-
-    private TrackerOptions options(String name, String... arguments) {
-        String[] all = RunningTracker.arguments(folder.resolve(name), arguments).toArray(String[]::new);
-        return CommandLine.populateCommand(new TrackerCommand(), all).options(Map.of());
     }
 }
