@@ -13,7 +13,7 @@ import { ListTable, useList } from './list.js';
 /** @import { AuditEntry } from './api.js' */
 
 const BATCH_SIZE = 1_000;
-const MEMBER_ACTIONS = ['join', 'leave', 'invite', 'revoke', 'group-add', 'group-remove', 'ban', 'unban', 'remove'];
+const MEMBER_ACTIONS = ['join', 'leave', 'invite', 'revoke', 'group-add', 'group-remove', 'ban', 'unban', 'remove', 'replace-key'];
 const ARTIFACT_ACTIONS = ['push', 'tag', 'untag', 'rollback', 'promote', 'retry', 'delete', 'writers', 'readers'];
 
 /** @type {import('/kit/table.js').Column<AuditEntry>[]} */
@@ -32,7 +32,7 @@ export function AuditView() {
     <${ViewHeader} title="Audit log" subtitle="Changes to machines and artifacts, newest first." />
     <div class="toolbar">
       <${SearchField} label="Whole name of a machine" value=${name} onSearch=${(/** @type {string} */ text) => setParams({ name: text })} />
-      <${Filter} param="action" label="Action" values=${[...MEMBER_ACTIONS, ...ARTIFACT_ACTIONS]} />
+      <${Filter} param="action" label="Action" values=${[...MEMBER_ACTIONS, ...ARTIFACT_ACTIONS, 'restore']} />
     </div>
     <${Card} flush><${AuditTable} name=${name} action=${params.get('action')} /><//>
   `;

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import com.mongodb.MongoException;
+import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.backup.BackupFile;
 import dev.fileswarm.tracker.backup.BackupFolder;
 import dev.fileswarm.tracker.backup.BackupWriter;
@@ -58,8 +59,7 @@ final class Backups {
             backup.commit(file, now);
             return file;
         } catch (IOException | UncheckedIOException | MongoException e) {
-            throw StartFailure.failed(
-                    "cannot back up to " + target + ": " + reason(e) + "; earlier backups are unchanged");
+            throw StartFailure.failed("cannot back up to " + target + ": " + reason(e), e);
         }
     }
 
@@ -123,6 +123,7 @@ final class Backups {
             Path former = embedded.setAside();
             LOG.info("The embedded store is no longer used. Its data is kept in {}.", former);
         }
+        AuditLog.recordRestore(store.database(), backup.cluster(), backup.takenAt(), Instant.now());
         restore.commit();
         return "restored cluster %s, as of %s, into %s; repeat later bans and changes of readers"
                 .formatted(backup.cluster(), backup.takenAt(), store.label());

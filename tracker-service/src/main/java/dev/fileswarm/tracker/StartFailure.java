@@ -23,6 +23,12 @@ final class StartFailure extends RuntimeException {
         return new StartFailure(FAILED, message);
     }
 
+    static StartFailure failed(String message, Throwable cause) {
+        StartFailure failure = failed(message);
+        failure.initCause(cause);
+        return failure;
+    }
+
     int exitStatus() {
         return exitStatus;
     }

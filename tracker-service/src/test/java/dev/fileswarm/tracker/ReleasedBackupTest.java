@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -98,7 +100,20 @@ class ReleasedBackupTest {
         String[] arguments = RunningTracker.arguments(data).toArray(String[]::new);
         new Backups(CommandLine.populateCommand(new TrackerCommand(), arguments).options(Map.of()))
                 .restore(release.fixture("tracker.backup"));
-        return DataFolder.open(data);
+        DataFolder restored = DataFolder.open(data);
+        removeTracesOfRestore(restored);
+        return restored;
+    }
+
+    /** The release's store had not been restored. {@link AfterRestoreTest} covers what a restore adds. */
+    private static void removeTracesOfRestore(DataFolder data) {
+        try (EmbeddedStore store = EmbeddedStore.openInProcess(data.store());
+                StoreAccess access = StoreAccess.to(store)) {
+            MongoDatabase database = access.database();
+            database.getCollection("audit").deleteOne(Filters.eq("action", "restore"));
+            for (String name : List.of("subscriberReports", "archiveReports"))
+                database.getCollection(name).updateMany(Filters.empty(), Updates.unset("restored"));
+        }
     }
 
     private static void assertKeyFitsCertificate(DataFolder data) throws GeneralSecurityException {

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.backup;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
 import dev.fileswarm.tracker.store.SmallPages;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.bson.conversions.Bson;
 public final class StoreRestore {
     private static final int BATCH_BYTES = 1 << 20;
     private static final String HOLDINGS = "announced";
+    private static final List<String> REPORTS = List.of("subscriberReports", "archiveReports");
 
     private final MongoDatabase store;
     private final BackupFile backup;
@@ -46,6 +48,7 @@ public final class StoreRestore {
         SmallPages.create(store, HOLDINGS);
         backup.forEachDocument(restore::add);
         restore.flush();
+        restore.markReports();
         return restore;
     }
 
@@ -79,6 +82,12 @@ public final class StoreRestore {
                 store.getCollection(name, RawBsonDocument.class).insertMany(documents));
         batch.clear();
         batchBytes = 0;
+    }
+
+    /** Machines may have changed since they sent these reports. A failure stays in force, because it may be what stops a rollout. */
+    private void markReports() {
+        for (String name : REPORTS)
+            store.getCollection(name).updateMany(Filters.ne("state", "FAILED"), Updates.set("restored", true));
     }
 
     private MongoCollection<BsonDocument> shared() {

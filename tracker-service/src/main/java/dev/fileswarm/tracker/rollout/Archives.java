@@ -105,7 +105,12 @@ class Archives {
     }
 
     private ArchiveView view(PeerInfo peer, Subscription archive, ArtifactId artifact) {
-        Stored stored = mongo.findById(id(Membership.of(peer).text(), artifact), Stored.class);
+        Stored stored = mongo.findOne(
+                Query.query(where("id")
+                        .is(id(Membership.of(peer).text(), artifact))
+                        .and(ReportDocument.RESTORED)
+                        .exists(false)),
+                Stored.class);
         boolean isRecovering = !peer.online() && (peer.inGrace() || grace.excuses(peer.lastSeenAt(), clock.instant()));
         return new ArchiveView(
                 peer.name().value(),

@@ -17,16 +17,20 @@ import org.jspecify.annotations.Nullable;
  * @param member the subscriber's {@link Membership}
  * @param updatedAt when the report last changed
  * @param receivedAt later than {@code updatedAt} if a canary has repeated the report in a soak
+ * @param restored whether it comes from a backup, and so counts only for the tag's history
  */
-record ReportDocument(String rollout, String member, Report report, Instant updatedAt, Instant receivedAt) {
+record ReportDocument(
+        String rollout, String member, Report report, Instant updatedAt, Instant receivedAt, boolean restored) {
+    static final String RESTORED = "restored";
+
     private static final List<String> ADDRESS = List.of("owner", "name", "tag");
 
     ReportDocument(String rollout, String member, Report report, Instant updatedAt) {
-        this(rollout, member, report, updatedAt, updatedAt);
+        this(rollout, member, report, updatedAt, updatedAt, /* restored= */ false);
     }
 
     ReportDocument repeatedAt(Instant time) {
-        return new ReportDocument(rollout, member, report, updatedAt, time);
+        return new ReportDocument(rollout, member, report, updatedAt, time, /* restored= */ false);
     }
 
     String id() {
@@ -72,6 +76,7 @@ record ReportDocument(String rollout, String member, Report report, Instant upda
                 bson.getString("member"),
                 report,
                 bson.getDate("updatedAt").toInstant(),
-                bson.get("receivedAt", bson.getDate("updatedAt")).toInstant());
+                bson.get("receivedAt", bson.getDate("updatedAt")).toInstant(),
+                bson.containsKey(RESTORED));
     }
 }

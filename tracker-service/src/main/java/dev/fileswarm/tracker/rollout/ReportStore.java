@@ -84,7 +84,8 @@ class ReportStore implements StoreIndexes, ReportedNumbers {
     }
 
     private long count(Bson filter) {
-        return Objects.requireNonNull(mongo.execute(REPORTS, all -> all.countDocuments(filter)));
+        Bson current = Filters.and(filter, Filters.exists(ReportDocument.RESTORED, false));
+        return Objects.requireNonNull(mongo.execute(REPORTS, all -> all.countDocuments(current)));
     }
 
     /** The tags that have a report. */

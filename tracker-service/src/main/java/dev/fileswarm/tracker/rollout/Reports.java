@@ -83,8 +83,9 @@ class Reports {
                 .toList());
         Map<String, ReportDocument> accepted =
                 accepted(requests, existing.stream().collect(Collectors.toMap(CurrentTag::id, tag -> tag)));
-        Map<String, ReportDocument> former =
-                store.findAll(accepted.keySet()).stream().collect(Collectors.toMap(ReportDocument::id, one -> one));
+        Map<String, ReportDocument> former = store.findAll(accepted.keySet()).stream()
+                .filter(one -> !one.restored())
+                .collect(Collectors.toMap(ReportDocument::id, one -> one));
 
         List<ReportDocument> changed = accepted.values().stream()
                 .filter(one -> !one.hasSameReportAs(former.get(one.id())))

@@ -33,16 +33,22 @@ record Subscriber(
      */
     Report reportIn(RolloutDocument rollout) {
         if (needsUpgrade && peer.online()) return inferred(rollout, State.FAILED, Audience.NEEDS_UPGRADE);
-        if (stored == null) return inferred(rollout, State.WAITING, null);
-        Report report = stored.report();
+        Report report = lastReport();
+        if (report == null) return inferred(rollout, State.WAITING, null);
         boolean endsWithAttempt = report.state() == State.FAILED || (report.state() == State.LIVE && peer.online());
         boolean isOutdated =
                 report.counter() != rollout.counter() || (endsWithAttempt && report.attempt() != rollout.attempt());
         return isOutdated ? inferred(rollout, State.WAITING, null) : report;
     }
 
+    /** Null if it has sent none, or none since the tracker was restored. */
+    private @Nullable Report lastReport() {
+        return stored == null || stored.restored() ? null : stored.report();
+    }
+
     private Report inferred(RolloutDocument rollout, State state, @Nullable String reason) {
-        Long liveVersion = stored == null ? null : stored.report().liveVersion();
+        Report last = lastReport();
+        Long liveVersion = last == null ? null : last.liveVersion();
         return Report.inferred(rollout.counter(), rollout.attempt(), state, liveVersion, reason);
     }
 
@@ -72,8 +78,8 @@ record Subscriber(
 
     /** A retry restarts unhealthy servers, so only a report of the current attempt can blame the version. */
     private Participant.Condition conditionIn(RolloutDocument rollout, long version) {
-        if (stored == null || stored.report().isWell()) return Participant.Condition.WELL;
-        Report last = stored.report();
+        Report last = lastReport();
+        if (last == null || last.isWell()) return Participant.Condition.WELL;
         boolean isOnVersion = last.counter() == rollout.counter() && last.hasServerOn(version);
         boolean isCurrent = last.attempt() == rollout.attempt();
         boolean wasRetried = rollout.attempt() > 0 && isOnVersion && peer.online() && last.state() != State.FAILED;
@@ -85,7 +91,8 @@ record Subscriber(
     /** From its last report, whichever move that is about. */
     @Nullable
     Health health() {
-        return stored == null ? null : stored.report().health();
+        Report last = lastReport();
+        return last == null ? null : last.health();
     }
 
     private Participant.Role roleIn(RolloutDocument rollout, Report report, long version) {
