@@ -133,6 +133,21 @@ tests:
         exp_samples:
           - { labels: '{alertname="FileswarmBackupOverdue",instance="failing"}', value: 1 }
 
+  - name: a full backup volume raises an alert for two intervals
+    interval: 1m
+    input_series:
+      - series: 'up{job="fileswarm-tracker"}'
+        values: 1x40
+      - series: fileswarm_backup_full_timestamp_seconds
+        values: 0x9 600x30
+      - series: fileswarm_backup_interval_seconds
+        values: 600x40
+    promql_expr_test:
+      - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{alertname="FileswarmBackupVolumeFull"}', value: 20 }
+
   - name: only a quota that a request has recently come near raises an alert
     interval: 1m
     input_series:

@@ -30,6 +30,12 @@ groups:
           severity: warning
         annotations:
           summary: 'The tracker at {{ $labels.instance }} has missed a scheduled backup. Its log says why.'
+      - alert: FileswarmBackupVolumeFull
+        expr: fileswarm_backup_full_timestamp_seconds > 0 and time() - fileswarm_backup_full_timestamp_seconds < 2 * fileswarm_backup_interval_seconds
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The backup volume of the tracker at {{ $labels.instance }} is full. Enlarge it, or lower --backup-keep.'
       - alert: FileswarmQuotaNearlyUsed
         expr: sum by (job, quota) (increase(fileswarm_quota_warnings_total[6h])) > 0
         labels:

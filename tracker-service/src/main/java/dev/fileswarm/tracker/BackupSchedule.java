@@ -3,6 +3,7 @@ package dev.fileswarm.tracker;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -24,6 +25,7 @@ final class BackupSchedule implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("backup").daemon().factory());
     private volatile Instant lastTaken = Instant.EPOCH;
+    private volatile Instant lastFull = Instant.EPOCH;
 
     BackupSchedule(Backups backups, BackupPlan plan, String cluster) {
         this.backups = backups;
@@ -40,16 +42,19 @@ final class BackupSchedule implements AutoCloseable {
                 .baseUnit("seconds")
                 .description("The time between scheduled backups")
                 .register(metrics);
+        Gauge.builder("fileswarm.backup.full.timestamp", () -> lastFull.getEpochSecond())
+                .baseUnit("seconds")
+                .description("When a scheduled backup last found its volume full")
+                .register(metrics);
         var _ = timer.scheduleWithFixedDelay(() -> takeIfDue(clock.instant()), 0, 1, TimeUnit.MINUTES);
     }
 
     void takeIfDue(Instant now) {
         try {
             lastTaken = plan.folder().lastTaken(cluster, now).orElse(Instant.EPOCH);
+            withRoom(now, () -> StoreGuard.writeUsedChoice(plan));
             if (now.isBefore(lastTaken.plus(plan.interval()))) return;
-            Path file = backups.take(plan.folder().path(), now);
-            lastTaken = now;
-            LOG.info("Backed up to {}", file);
+            withRoom(now, () -> take(now));
             plan.folder().prune(cluster, plan.keep(), now);
         } catch (IOException | RuntimeException | Error e) {
             // Anything that escaped would end the schedule in silence.
@@ -57,6 +62,28 @@ final class BackupSchedule implements AutoCloseable {
                 LOG.error(
                         "The scheduled backup failed, and is tried again in a minute: {}",
                         e instanceof StartFailure ? e.getMessage() : e.toString());
+        }
+    }
+
+    private void take(Instant now) {
+        Path file = backups.take(plan.folder().path(), now);
+        lastTaken = now;
+        LOG.info("Backed up to {}", file);
+    }
+
+    /** Repeats a write to the folder, and deletes one file each time that the volume is too full for it. */
+    private void withRoom(Instant now, Runnable write) throws IOException {
+        while (true) {
+            try {
+                write.run();
+                return;
+            } catch (StartFailure e) {
+                if (!StartFailures.isOutOfSpace(e)) throw e;
+                lastFull = now;
+                Path file = plan.folder().mostExpendable(cluster, now).orElseThrow(() -> e);
+                Files.deleteIfExists(file);
+                LOG.warn("Deleted {}, because its volume is full. Enlarge the volume, or lower --backup-keep.", file);
+            }
         }
     }
 

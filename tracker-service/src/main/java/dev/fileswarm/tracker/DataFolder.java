@@ -103,7 +103,7 @@ record DataFolder(Path path) {
             }
             Files.move(unfinished, file(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw StartFailure.failed("cannot write " + file(name) + ": " + StartFailures.reason(e));
+            throw StartFailure.failed("cannot write " + file(name) + ": " + StartFailures.reason(e), e);
         }
     }
 }

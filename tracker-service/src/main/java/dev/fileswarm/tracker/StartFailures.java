@@ -62,6 +62,12 @@ final class StartFailures {
         };
     }
 
+    /** Whether a local write has failed for lack of space. Java gives only the system's message, not its error number. */
+    static boolean isOutOfSpace(Throwable failure) {
+        return NestedExceptionUtils.getMostSpecificCause(failure) instanceof IOException cause
+                && reason(cause).matches("(?i).*(no space left|quota exceeded).*");
+    }
+
     /** Returns the first line of the message, without the dump that the MongoDB driver appends. */
     static String firstLine(Throwable failure) {
         return String.valueOf(failure.getMessage())

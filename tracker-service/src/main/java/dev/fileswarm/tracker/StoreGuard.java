@@ -55,8 +55,16 @@ final class StoreGuard {
         }
     }
 
-    /** Call this once the store has a cluster. */
+    /** Call this once the store has a cluster. On a full volume, {@link BackupSchedule} makes room and writes the note. */
     static void markChoiceUsed(BackupPlan plan) {
+        try {
+            writeUsedChoice(plan);
+        } catch (StartFailure e) {
+            if (!StartFailures.isOutOfSpace(e)) throw e;
+        }
+    }
+
+    static void writeUsedChoice(BackupPlan plan) {
         plan.recovery()
                 .filter(choice -> !isUsed(plan, choice))
                 .ifPresent(choice -> notes(plan).writeSecret(USED_CHOICE, choice));

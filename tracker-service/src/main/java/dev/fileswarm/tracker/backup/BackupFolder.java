@@ -48,10 +48,30 @@ public record BackupFolder(Path path) {
     /** Deletes this cluster's oldest backups, and the files that killed backups have left. */
     public void prune(String cluster, int keep, Instant now) throws IOException {
         for (Named old : takenUntil(cluster, now).skip(keep).toList()) Files.deleteIfExists(old.file());
-        for (Path file : files())
-            if (file.toString().endsWith(BackupWriter.PARTIAL_SUFFIX)
-                    && Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(ABANDONED_AFTER)))
+        for (Path file : partialFiles().toList())
+            if (Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(ABANDONED_AFTER)))
                 Files.deleteIfExists(file);
+    }
+
+    /** The next file to delete from a full volume: a partial one, or else this cluster's oldest backup, but never its newest intact one. */
+    public Optional<Path> mostExpendable(String cluster, Instant now) throws IOException {
+        List<Path> backups = takenUntil(cluster, now).map(Named::file).toList();
+        Optional<Path> kept = backups.stream().filter(BackupFolder::isIntact).findFirst();
+        Stream<Path> others =
+                kept.stream().flatMap(intact -> backups.reversed().stream().filter(file -> !file.equals(intact)));
+        return Stream.concat(partialFiles(), others).findFirst();
+    }
+
+    private static boolean isIntact(Path file) {
+        try (BackupFile _ = BackupFile.open(file)) {
+            return true;
+        } catch (IOException | BackupException e) {
+            return false;
+        }
+    }
+
+    private Stream<Path> partialFiles() throws IOException {
+        return files().stream().filter(file -> file.toString().endsWith(BackupWriter.PARTIAL_SUFFIX));
     }
 
     /** A backup that a wrong clock has dated in the future must neither delay nor displace later ones. */
