@@ -68,6 +68,15 @@ class StartingTrackerTest {
     }
 
     @Test
+    void admin_reads_its_token_from_standard_input() {
+        assertThat(new CommandLineRunner(folder)
+                        .typing("two words")
+                        .run("admin", "members", "--token-file", "-")
+                        .err())
+                .contains("standard input does not hold an operator token");
+    }
+
+    @Test
     void admin_says_that_the_tracker_is_starting() throws IOException {
         CommandLineRunner operator = new CommandLineRunner(folder);
         Path data = Files.createDirectory(folder.resolve("data"));

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
@@ -80,9 +81,34 @@ public record Surroundings(
         return with(nowhere, nowhere, answers);
     }
 
-    /** A path as the person wrote it, made absolute. */
+    /** A path as the person wrote it, made absolute. As for the kernel, {@code LINK/..} is the parent of the link's target. */
     public Path resolve(Path path) {
-        return workingFolder.resolve(path).normalize();
+        Path resolved = path.isAbsolute() ? path.getRoot() : workingFolder;
+        for (Path name : path) {
+            if (name.toString().equals("..") && Files.isSymbolicLink(resolved))
+                resolved = realPath(resolved).orElse(resolved);
+            resolved = resolved.resolve(name).normalize();
+        }
+        return resolved;
+    }
+
+    /** As {@link #resolve}, for a path that the agent opens. In that process, {@code /dev/stdin} would be another file. */
+    public Path resolveForAgent(Path path) {
+        Path resolved = resolve(path);
+        if (!resolved.toString().matches("/dev/std(in|out|err)|/(dev/fd|proc/self)/.*")) return resolved;
+        return realPath(resolved)
+                .orElseThrow(() -> CommandFailure.notFound(
+                        "file-not-found",
+                        path + " is not a file or folder on a disk",
+                        "save its data to a file first"));
+    }
+
+    private static Optional<Path> realPath(Path path) {
+        try {
+            return Optional.of(path.toRealPath());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** What holds a separator is a path; the agent does not know this command's folder. */

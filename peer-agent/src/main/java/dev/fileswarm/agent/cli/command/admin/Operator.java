@@ -44,7 +44,7 @@ final class Operator implements AutoCloseable {
     Operator(Invocation invocation, @Nullable Path tokenFile, @Nullable Path dataFolder) {
         Surroundings surroundings = invocation.surroundings();
         this.invocation = invocation;
-        this.tokenFile = tokenFile == null ? null : surroundings.resolve(Tilde.expand(tokenFile, surroundings));
+        this.tokenFile = tokenFile;
         this.folder = dataFolder == null
                 ? null
                 : new TrackerFolder(surroundings.resolve(Tilde.expand(dataFolder, surroundings)));
@@ -126,8 +126,10 @@ final class Operator implements AutoCloseable {
     }
 
     private String token(@Nullable TrackerFolder local) throws IOException {
-        if (tokenFile != null) return read(tokenFile);
-        String variable = invocation.surroundings().environment().getOrDefault(VARIABLE, "");
+        Surroundings surroundings = invocation.surroundings();
+        if (Path.of("-").equals(tokenFile)) return read(surroundings.in(), "standard input");
+        if (tokenFile != null) return read(surroundings.resolve(Tilde.expand(tokenFile, surroundings)));
+        String variable = surroundings.environment().getOrDefault(VARIABLE, "");
         if (folder == null && !variable.isBlank()) return validated(variable, VARIABLE);
         if (local != null && Files.notExists(local.tokenFile())) {
             throw CommandFailure.notFound(
@@ -136,7 +138,7 @@ final class Operator implements AutoCloseable {
                     Advice.toRepeat("check --data; if the tracker is still starting, repeat the command"));
         }
         if (local != null) return read(local.tokenFile());
-        for (TrackerFolder usual : TrackerFolder.usual(invocation.surroundings())) requireStarted(usual);
+        for (TrackerFolder usual : TrackerFolder.usual(surroundings)) requireStarted(usual);
         throw CommandFailure.notAllowed(
                 "operator-token-required",
                 "admin needs the tracker's operator token",
@@ -148,9 +150,12 @@ final class Operator implements AutoCloseable {
         if (Files.isDirectory(file))
             throw CommandFailure.usage(file + " is a folder", "name a data folder with --data");
         try (InputStream in = Files.newInputStream(file)) {
-            return validated(
-                    new String(in.readNBytes(MAX_TOKEN_FILE_BYTES), StandardCharsets.US_ASCII), file.toString());
+            return read(in, file.toString());
         }
+    }
+
+    private static String read(InputStream in, String source) throws IOException {
+        return validated(new String(in.readNBytes(MAX_TOKEN_FILE_BYTES), StandardCharsets.US_ASCII), source);
     }
 
     private static String validated(String text, String source) {

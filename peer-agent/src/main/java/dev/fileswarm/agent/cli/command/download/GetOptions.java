@@ -69,7 +69,7 @@ final class GetOptions {
 
     /** Returns the paths of {@code --reuse} as absolute ones, and fails if one does not exist. */
     List<String> reusePaths(Surroundings surroundings) {
-        List<Path> paths = reuse.stream().map(surroundings::resolve).toList();
+        List<Path> paths = reuse.stream().map(surroundings::resolveForAgent).toList();
         for (Path path : paths) {
             if (!Files.exists(path))
                 throw MissingPath.failure(path, "file-not-found", "file or folder", "check the path of --reuse");

@@ -159,7 +159,7 @@ public final class PushCommand extends Command {
         if (scan.followLinks && outsideLinks) {
             throw CommandFailure.usage("--follow-links and --outside-links cannot be combined", "use only one of them");
         }
-        Path source = surroundings().resolve(path);
+        Path source = surroundings().resolveForAgent(path);
         if (!Files.exists(source))
             throw CommandFailure.notFound("file-not-found", "no such file or folder: " + source, "check the path");
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
@@ -247,7 +247,7 @@ public final class PushCommand extends Command {
 
     private @Nullable String reusedPath() {
         if (reuse == null) return null;
-        Path base = surroundings().resolve(reuse);
+        Path base = surroundings().resolveForAgent(reuse);
         if (!Files.exists(base))
             throw CommandFailure.notFound(
                     "file-not-found", "no such file or folder: " + base, "check the path of --reuse, or leave it out");
