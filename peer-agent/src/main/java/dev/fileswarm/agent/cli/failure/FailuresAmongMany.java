@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.failure;
 
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
 import java.util.List;
 
 /**
@@ -23,6 +24,12 @@ public final class FailuresAmongMany {
         CommandFailure told = isWorse ? worst : failure;
         if (isWorse) worst = failure;
         if (told != null) new ErrorPrinter(invocation.surroundings(), invocation.options(), List.of()).failure(told);
+    }
+
+    /** Throws a failure that concerns the whole command, such as wrong usage, and adds any other. */
+    public void addOrEnd(CommandFailure failure) {
+        if (failure.status() != ExitStatus.NOT_FOUND && failure.status() != ExitStatus.FAILED) throw failure;
+        add(failure);
     }
 
     /** @throws CommandFailure the worst, if there was any */

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
@@ -299,6 +300,19 @@ class DownloadsTest extends ProviderAndAgent {
             if (now().state().equals(DownloadStatus.FAILED)) agent.downloads().resume(List.of("film.mkv"));
             return now().state().equals(DownloadStatus.FINISHED);
         });
+    }
+
+    @Test
+    void a_finished_download_does_not_keep_the_others_from_being_paused() throws Exception {
+        provider = open("provider");
+        agent.downloads().begin(wanted);
+        awaitState(DownloadStatus.FINISHED);
+        agent.downloads().begin(FetchRequest.whole(TestTree.idOf(new byte[] {1}), into, "other"));
+
+        assertThatThrownBy(() -> agent.downloads().pause(List.of("film.mkv", "other")))
+                .hasMessageEndingWith("(the others were paused)");
+
+        assertThat(agent.downloads().list()).extracting(DownloadStatus::state).contains(DownloadStatus.PAUSED);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
     /** Fails if the options cannot name a destination. Creates nothing. */
     static Destination of(Surroundings surroundings, @Nullable Path into, @Nullable String output) {
         Path base = surroundings.resolve(into == null ? Path.of("") : into);
-        if ("-".equals(output)) return new Destination(base, null, /* isStdout= */ true);
+        if (meansStdout(output)) return new Destination(base, null, /* isStdout= */ true);
         if (output == null) return onDisk(base, null);
         if (into != null && output.startsWith("/")) {
             throw CommandFailure.usage(
@@ -40,7 +41,7 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         if (MissingPath.isUndecodable(output)) throw invalidOutput("the path given for -o is not valid UTF-8");
         if (output.chars().anyMatch(Character::isISOControl))
             throw invalidOutput("the path given for -o contains control characters");
-        Path path = resolve(base, output);
+        Path path = surroundings.resolve(base.resolve(output));
         String last = output.substring(output.lastIndexOf('/') + 1);
         if (output.endsWith("/") || last.equals(".") || last.equals("..")) return onDisk(path, null);
         try {
@@ -51,18 +52,10 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         return onDisk(Objects.requireNonNull(path.getParent()), last);
     }
 
-    /** Resolves {@code ..} as the kernel does: after a link, it leads to the parent of the link's target. */
-    private static Path resolve(Path base, String output) {
-        Path path = output.startsWith("/") ? base.getRoot() : base;
-        for (Path name : Path.of(output)) {
-            try {
-                if (name.toString().equals("..") && Files.exists(path)) path = path.toRealPath();
-            } catch (IOException e) {
-                throw invalidOutput("cannot resolve " + path + ": " + e.getMessage());
-            }
-            path = path.resolve(name).normalize();
-        }
-        return path;
+    /** Saving to such a path would replace the file that standard output is redirected to. */
+    static boolean meansStdout(@Nullable String output) {
+        return output != null
+                && Set.of("-", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1").contains(output);
     }
 
     private static Destination onDisk(Path folder, @Nullable String name) {

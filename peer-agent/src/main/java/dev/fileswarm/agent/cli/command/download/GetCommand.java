@@ -9,7 +9,6 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
-import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Farewell;
@@ -142,7 +141,7 @@ public final class GetCommand extends Command implements HasTargetVolume {
     }
 
     private void requireCompatibleOptions() {
-        boolean isStdout = "-".equals(outputPath);
+        boolean isStdout = Destination.meansStdout(outputPath);
         refuseIf(isStdout && options.chunks != null, "-o -", "--chunks");
         refuseIf(isStdout && output().isJson(), "-o -", "--json");
         refuseIf(isStdout && confirmAt != null, "-o -", "--confirm-at");
@@ -185,7 +184,9 @@ public final class GetCommand extends Command implements HasTargetVolume {
             result.print(output());
             output().event("file", result.fields());
         };
-        runThroughAgent(new GetQueue(resolved.wanted(), destination, transfer, onResult, failures));
+        GetQueue queue = new GetQueue(resolved.wanted(), destination, transfer, onResult, failures, output());
+        runThroughAgent(queue);
+        if (resolved.isBatch()) queue.noteUnsaved();
 
         if (!results.isEmpty() && !background && !dryRun && !destination.isStdout()) noteSeeding();
         failures.endIfAny();
@@ -224,20 +225,20 @@ public final class GetCommand extends Command implements HasTargetVolume {
 
     private GetQueue.Transfer prepared(Destination destination) {
         List<String> reuse = options.reusePaths(surroundings());
-        if (dryRun) return (agent, request) -> DryRun.of(agent, request.withReuse(reuse), new AgentReporter(output()));
+        if (dryRun) return (agent, request, listener) -> DryRun.of(agent, request.withReuse(reuse), listener);
         GetQueue.Transfer transfer = transfer(destination);
-        return (agent, request) -> transfer.run(agent, destination.prepare(request.withReuse(reuse)));
+        return (agent, request, listener) ->
+                transfer.run(agent, destination.prepare(request.withReuse(reuse)), listener);
     }
 
     private GetQueue.Transfer transfer(Destination destination) {
-        if (background) return GetCommand::start;
+        if (background) return (agent, request, _) -> start(agent, request);
         if (destination.isStdout())
             return new StdoutTransfer(this, verbose || !surroundings().errIsTerminal());
-        if (confirmAt == null)
-            return (agent, request) -> saved(request, agent.fetch(request, new AgentReporter(output())));
+        if (confirmAt == null) return (agent, request, listener) -> saved(request, agent.fetch(request, listener));
         int percent = ConfirmedFetch.percent(confirmAt);
-        return (agent, request) ->
-                saved(request, new ConfirmedFetch(this, agent, new AgentReporter(output())).run(request, percent));
+        return (agent, request, listener) ->
+                saved(request, new ConfirmedFetch(this, agent, listener).run(request, percent));
     }
 
     private GetResult saved(FetchRequest request, FetchReport report) {

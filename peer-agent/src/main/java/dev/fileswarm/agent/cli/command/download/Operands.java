@@ -86,8 +86,7 @@ final class Operands {
         try {
             step.run();
         } catch (CommandFailure e) {
-            if (e.status() != ExitStatus.NOT_FOUND && e.status() != ExitStatus.FAILED) throw e;
-            failures.add(e);
+            failures.addOrEnd(e);
         }
     }
 

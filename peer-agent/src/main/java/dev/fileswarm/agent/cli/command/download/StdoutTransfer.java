@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.StandardOutput;
 import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FetchReport;
@@ -27,11 +27,11 @@ final class StdoutTransfer implements GetQueue.Transfer {
     }
 
     @Override
-    public GetResult run(AgentService agent, FetchRequest request)
+    public GetResult run(AgentService agent, FetchRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
         out.beginAnew();
         try {
-            FetchReport report = agent.stream(request, out, new AgentReporter(command.output()));
+            FetchReport report = agent.stream(request, out, listener);
             out.flush();
             nextFile();
             return new GetResult.Streamed(request.fileName(), report, verbose);

@@ -66,14 +66,10 @@ final class JobErrors {
                         .command("why " + request.contentId().shortForm()));
     }
 
-    /** Combines the failures of a {@code resume} of several jobs; the first one decides the code. */
-    static AgentException notAllResumed(List<AgentException> failures, boolean othersResumed) {
+    /** Combines the failures of several jobs; the first one decides the code. */
+    static AgentException combined(List<AgentException> failures, String remark) {
         AgentException first = failures.getFirst();
         String messages = failures.stream().map(AgentException::getMessage).collect(Collectors.joining("; "));
-        return new AgentException(
-                first.kind(),
-                first.code(),
-                messages + (othersResumed ? " (the others were resumed)" : ""),
-                first.advice());
+        return new AgentException(first.kind(), first.code(), messages + remark, first.advice());
     }
 }

@@ -267,24 +267,37 @@ public final class JobManager implements DownloadsService, AutoCloseable {
 
     @Override
     public List<DownloadStatus> pause(List<String> names) throws AgentException {
-        List<Job> jobs = select(names, JobState::isPausable);
-        for (Job job : jobs) table.pause(job);
-        return jobs.stream().map(this::status).toList();
+        return applyToEach(select(names, JobState::isPausable), "paused", job -> {
+            table.pause(job);
+            return status(job);
+        });
     }
 
     @Override
     public List<DownloadStatus> resume(List<String> names) throws AgentException {
-        List<DownloadStatus> resumed = new ArrayList<>();
+        return applyToEach(
+                select(names, JobState::isResumable), "resumed", job -> status(table.resume(job) ? job : replace(job)));
+    }
+
+    private interface JobAction {
+        DownloadStatus apply(Job job) throws AgentException;
+    }
+
+    /** A failure does not stop the other jobs, and is thrown at the end. */
+    private static List<DownloadStatus> applyToEach(List<Job> jobs, String outcome, JobAction action)
+            throws AgentException {
+        List<DownloadStatus> done = new ArrayList<>();
         List<AgentException> failures = new ArrayList<>();
-        for (Job job : select(names, JobState::isResumable)) {
+        for (Job job : jobs) {
             try {
-                resumed.add(status(table.resume(job) ? job : replace(job)));
+                done.add(action.apply(job));
             } catch (AgentException e) {
                 failures.add(e);
             }
         }
-        if (!failures.isEmpty()) throw JobErrors.notAllResumed(failures, !resumed.isEmpty());
-        return resumed;
+        if (!failures.isEmpty())
+            throw JobErrors.combined(failures, done.isEmpty() ? "" : " (the others were " + outcome + ")");
+        return done;
     }
 
     /** Starts a job that fetches the rest of a job without a worker. */
@@ -297,17 +310,19 @@ public final class JobManager implements DownloadsService, AutoCloseable {
 
     @Override
     public List<DownloadStatus> cancel(List<String> names, boolean delete) throws AgentException {
-        List<DownloadStatus> before = new ArrayList<>();
+        List<DownloadStatus> before = applyToEach(select(names, _ -> true), "cancelled", job -> cancel(job, delete));
+        if (names.isEmpty()) table.resetDropped();
+        return before;
+    }
+
+    private DownloadStatus cancel(Job job, boolean delete) throws AgentException {
+        DownloadStatus before = status(job);
         try {
-            for (Job job : select(names, _ -> true)) {
-                before.add(status(job));
-                job.cancel();
-                if (!awaitWorkerExit(job, WORKER_EXIT_TIMEOUT)) throw JobErrors.stillRunning(job.request());
-                table.remove(job);
-                if (job.state() != JobState.FINISHED) targets.unfinished().giveUp(job.request(), delete);
-                if (delete) formerFiles.delete(job.request(), _ -> {});
-            }
-            if (names.isEmpty()) table.resetDropped();
+            job.cancel();
+            if (!awaitWorkerExit(job, WORKER_EXIT_TIMEOUT)) throw JobErrors.stillRunning(job.request());
+            table.remove(job);
+            if (job.state() != JobState.FINISHED) targets.unfinished().giveUp(job.request(), delete);
+            if (delete) formerFiles.delete(job.request(), _ -> {});
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -228,6 +230,37 @@ class GetCommandTest {
         } finally {
             dora.run("stop");
         }
+    }
+
+    @Test
+    void a_file_without_a_source_is_named_and_does_not_hold_up_the_others() throws Exception {
+        offer("gone.bin", "gone");
+        Files.delete(source.resolve("gone.bin"));
+        FutureTask<CommandLineRunner.Ran> get = new FutureTask<>(() -> get("a.csv", "gone.bin", "b.csv"));
+        Thread.startVirtualThread(get);
+
+        Await.until(() -> Files.exists(out.resolve("b.csv")));
+        offer("gone.bin", "gone");
+
+        assertThat(get.get().status()).as(get.get().err()).isZero();
+        assertThat(get.get().err()).contains("postponing gone.bin", "still waiting for gone.bin");
+        assertThat(saved()).containsExactly("a.csv", "b.csv", "gone.bin");
+    }
+
+    @Test
+    void an_unusable_target_or_an_unknown_artifact_does_not_stop_the_others() throws Exception {
+        assertThat(new ProcessBuilder("mkfifo", out + "/a.csv").start().waitFor())
+                .isZero();
+
+        assertThat(get("anna/nothing", "a.csv", "b.csv").err())
+                .contains("list --artifacts", "a pipe", "not downloaded: a.csv");
+        assertThat(out.resolve("b.csv")).hasContent("b.csv");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"})
+    void a_path_of_standard_output_means_standard_output(String path) {
+        assertThat(ben.run("get", "a.csv", "-o", path).out()).isEqualTo("a.csv");
     }
 
     @Test
