@@ -215,6 +215,53 @@ class PatchUpdatesTest extends SubscriberFixture {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "step-100.safetensors, step-200.safetensors, false",
+        "step-100.pt, step-200.pt, true",
+        "best.pt, final.pt, false",
+        "step-9-rank0.pt step-9-rank1.pt, step-10-rank0.pt step-10-rank1.pt, false",
+        "old/a.pt old/b.pt, new/a.pt new/b.pt, false"
+    })
+    void renamed_weights_find_their_base(String before, String after, boolean keepsFormer) throws Exception {
+        List<Path> former = writeWeights(before);
+        get(snapshot());
+        if (!keepsFormer) {
+            for (Path file : former) Files.delete(file);
+        }
+        train(2);
+        writeWeights(after);
+
+        assertThat(get(snapshot()).bytes()).isLessThan(FEW_BYTES);
+    }
+
+    @Test
+    void renamed_safetensors_with_equal_tensor_names_find_their_own_bases() throws Exception {
+        for (int step = 1; step <= 2; step++) {
+            train(2);
+            writeShards("ab");
+            byte[] model = Files.readAllBytes(
+                    Files.move(source.resolve("0.safetensors"), source.resolve("model-" + step + ".safetensors")));
+            Files.write(
+                    source.resolve("ema-" + step + ".safetensors"),
+                    concat(Arrays.copyOf(model, model.length - 2 * TENSOR_BYTES), "cd"));
+            if (step == 1) get(snapshot());
+        }
+
+        assertThat(get(snapshot()).bytes()).isLessThan(FEW_BYTES);
+    }
+
+    @Test
+    void push_says_that_no_file_has_a_base() throws Exception {
+        step();
+        Files.delete(source.resolve("0.safetensors"));
+        writeWeights("other.pt");
+
+        assertThat(snapshot().patch()).isNull();
+        assertThat(events.toString())
+                .contains(NO_PATCH + "v1 has no file with a name or size like that of \"other.pt\"");
+    }
+
     @Test
     void push_says_why_there_is_no_patch() throws Exception {
         step();
@@ -265,6 +312,17 @@ class PatchUpdatesTest extends SubscriberFixture {
             header.putLong(json.length()).put(json.toString().getBytes(StandardCharsets.UTF_8));
             Files.write(source.resolve(shard + ".safetensors"), concat(header.array(), shards[shard]));
         }
+    }
+
+    /** Divides four tensors among files without a header. */
+    private List<Path> writeWeights(String paths) throws IOException {
+        List<Path> files = Stream.of(paths.split(" ")).map(source::resolve).toList();
+        int each = 4 / files.size();
+        for (int at = 0; at < files.size(); at++) {
+            Files.createDirectories(files.get(at).getParent());
+            Files.write(files.get(at), concat(new byte[0], "abcd".substring(at * each, (at + 1) * each)));
+        }
+        return files;
     }
 
     private PushReport step() throws Exception {

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ScanObserver;
 import dev.fileswarm.agent.peer.delta.ZstdLibrary;
 import dev.fileswarm.agent.service.AgentException;
@@ -102,9 +103,10 @@ final class PushPatch implements ScanObserver, Closeable {
                     ? "the files of " + name
                             + " have changed; push with --snapshot to keep each version as the next one's base"
                     : "files in " + request.reuse() + " are missing, or differ from those of " + name;
-        return plan.hasUnrelatedFiles()
-                ? "a sample of the files does not resemble " + name
-                : "a sample found few changed values in the files that " + name + " also has";
+        if (plan.hasUnrelatedFiles()) return "a sample of the files does not resemble " + name;
+        return plan.pathWithoutBase()
+                .map(path -> name + " has no file with a name or size like that of " + TreePaths.quote(path))
+                .orElse("a sample found few changed values in the files that " + name + " also has");
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Decides from samples which large files a patch covers, and how wide their values are. Immutable once made. */
 public final class PatchPlan {
@@ -48,6 +49,7 @@ public final class PatchPlan {
     private long coveredBytes;
     private int unrelatedFiles;
     private boolean isBaseEdited;
+    private @Nullable String pathWithoutBase;
 
     public PatchPlan(TreeIndex index, BlockReader body, HeldTree base) throws IOException {
         this.base = new BaseReader(base);
@@ -63,6 +65,10 @@ public final class PatchPlan {
 
     /** Equal samples count for neither side, since receivers find equal ranges by the cut list. */
     private void sample(TreeEntry.File file, BlockReader body) throws IOException {
+        if (alignment.matches(file.bodyOffset(), file.bodyEnd()).isEmpty()) {
+            pathWithoutBase = file.path();
+            return;
+        }
         int count = Math.clamp(file.sizeBytes() / BYTES_PER_SAMPLE, MIN_SAMPLES, MAX_SAMPLES);
         Samples samples = new Samples();
         for (int number = 0; number < count; number++) {
@@ -117,6 +123,11 @@ public final class PatchPlan {
 
     public boolean hasUnrelatedFiles() {
         return unrelatedFiles > 0;
+    }
+
+    /** A large file for which the base has no counterpart. */
+    public Optional<String> pathWithoutBase() {
+        return Optional.ofNullable(pathWithoutBase);
     }
 
     /** Empty for a file that the patch leaves out. */

@@ -22,30 +22,26 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Finds out which bytes of a base resemble which bytes of a wanted content. Files are paired by path. Within a pair, bytes are
+ * Finds out which bytes of a base resemble which bytes of a wanted content. Files are paired by path, or by {@link RenamedFiles}. Within a pair, bytes are
  * aligned by tensor, by the pieces that the files share, or else by offset. A wrong guess only makes deltas larger.
  */
 public final class Aligner {
-    /** For removed files and for tensors. Those beyond it are not aligned. */
+    /** Tensors beyond it are not aligned. */
     private static final int MAX_REMEMBERED = 100_000;
 
     /** In place of a path's hash, for a tensor that has moved to another shard. */
     private static final int ANY_FILE = 0;
 
-    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
-
     private final BaseContent base;
     private final Iterable<EntryPair> pairs;
     private final ChangedFiles pieces;
-    private final boolean readsAllHeaders;
+    private final boolean isLocal;
     private final Function<TreeEntry.File, Optional<Path>> basePaths;
 
-    /** By {@link #keyOf}, so that {@code step-200/model} finds {@code step-100/model}. */
-    private final Map<Integer, TreeEntry.File> removed = new HashMap<>();
+    private final RenamedFiles renamed = new RenamedFiles();
 
     /** Safetensors files whose tensors have moved, or may have moved to other shards. */
     private final List<TreeEntry.File> formerWeights = new ArrayList<>();
@@ -60,15 +56,16 @@ public final class Aligner {
             Iterable<EntryPair> pairs,
             ChangedFiles pieces,
             Function<TreeEntry.File, Optional<Path>> basePaths,
-            boolean readsAllHeaders) {
+            boolean isLocal) {
         this.base = base;
         this.pairs = pairs;
         this.pieces = pieces;
-        this.readsAllHeaders = readsAllHeaders;
+        this.isLocal = isLocal;
         this.basePaths = basePaths;
         for (EntryPair pair : pairs) {
-            if (pair.next() == null && pair.former() instanceof TreeEntry.File file && removed.size() < MAX_REMEMBERED)
-                removed.put(keyOf(file), file);
+            // A checkpoint may be added beside its base. Only the publisher can check that guess, by samples.
+            if (pair.former() instanceof TreeEntry.File file && (pair.next() == null || (isLocal && file.isLarge())))
+                renamed.add(file);
             if (skipsHeader(pair)) continue;
             if (pair.former() instanceof TreeEntry.File file && isWeights(file)) formerWeights.add(file);
             if (pair.next() instanceof TreeEntry.File file && isWeights(file)) nextWeights.add(file);
@@ -77,8 +74,7 @@ public final class Aligner {
 
     /** For the body of a tree. The base is the body of the held tree. */
     public static Aligner ofTrees(TreeIndex index, ReuseMap local, HeldTree held, BaseContent base) {
-        return new Aligner(
-                base, pairsOf(held, index), local.changedFiles(), held::findUnchanged, /* readsAllHeaders= */ false);
+        return new Aligner(base, pairsOf(held, index), local.changedFiles(), held::findUnchanged, /* isLocal= */ false);
     }
 
     /** Aligns a body that is on this machine, so that its headers cost nothing. */
@@ -88,7 +84,7 @@ public final class Aligner {
                         pairsOf(held, index),
                         ChangedFiles.NONE,
                         held::findUnchanged,
-                        /* readsAllHeaders= */ true)
+                        /* isLocal= */ true)
                 .align(whole(index.body(), body))
                 .alignment();
     }
@@ -112,12 +108,12 @@ public final class Aligner {
     public static Aligner ofFiles(String name, ContentId wanted, BaseContent base) {
         EntryPair pair = new EntryPair(
                 new TreeEntry.File(name, false, base.id(), 0, 0), new TreeEntry.File(name, false, wanted, 0, 0));
-        return new Aligner(base, List.of(pair), ChangedFiles.NONE, _ -> Optional.empty(), /* readsAllHeaders= */ false);
+        return new Aligner(base, List.of(pair), ChangedFiles.NONE, _ -> Optional.empty(), /* isLocal= */ false);
     }
 
     /** A file that keeps its size probably keeps its layout, which saves fetching its header first. */
     private boolean skipsHeader(EntryPair pair) {
-        return !readsAllHeaders
+        return !isLocal
                 && pair.former() instanceof TreeEntry.File former
                 && pair.next() instanceof TreeEntry.File next
                 && former.sizeBytes() == next.sizeBytes();
@@ -125,11 +121,6 @@ public final class Aligner {
 
     private static boolean isWeights(TreeEntry.File file) {
         return file.isLarge() && file.path().endsWith(".safetensors");
-    }
-
-    /** Equal for paths that differ only in their numbers. */
-    private static int keyOf(TreeEntry.File file) {
-        return DIGITS.matcher(file.path()).replaceAll("0").hashCode();
     }
 
     /** The chunks with the headers that {@link #align} reads, as far as the chunks that have arrived tell. */
@@ -159,8 +150,9 @@ public final class Aligner {
         Alignment.Builder alignment = new Alignment.Builder();
         for (EntryPair pair : pairs) {
             if (!(pair.next() instanceof TreeEntry.File next)) continue;
-            if (isWeights(next) && !skipsHeader(pair)) alignTensors(next, arrived, tensors, alignment);
-            TreeEntry.File former = pair.former() instanceof TreeEntry.File file ? file : removed.get(keyOf(next));
+            TreeEntry.File former = pair.former() instanceof TreeEntry.File file ? file : renamed.formerOf(next);
+            if (isWeights(next) && !skipsHeader(pair))
+                alignTensors(next, Objects.requireNonNullElse(former, next).path(), arrived, tensors, alignment);
             if (former != null) alignFile(former, next, alignment);
         }
         return new LocalBase(base, alignment.build());
@@ -180,11 +172,12 @@ public final class Aligner {
 
     private static void alignTensors(
             TreeEntry.File file,
+            String formerPath,
             BaseContent arrived,
             Map<TensorKey, Safetensors.Tensor> formers,
             Alignment.Builder alignment) {
         for (Safetensors.Tensor tensor : Safetensors.tensorsOf(arrived::read, file)) {
-            Safetensors.Tensor former = formers.get(new TensorKey(file.path().hashCode(), tensor.nameHash()));
+            Safetensors.Tensor former = formers.get(new TensorKey(formerPath.hashCode(), tensor.nameHash()));
             if (former == null) former = formers.get(new TensorKey(ANY_FILE, tensor.nameHash()));
             if (former != null)
                 alignment.add(tensor.offset(), Math.min(tensor.lengthBytes(), former.lengthBytes()), former.offset());
