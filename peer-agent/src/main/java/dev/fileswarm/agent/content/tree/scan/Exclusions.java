@@ -11,11 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The rules that leave entries of one folder out of a tree. Immutable. */
 final class Exclusions {
     private static final String IGNORE_FILE = ".fileswarmignore";
     private static final Set<String> VERSION_CONTROL = Set.of(".git", ".hg", ".svn");
+
+    /** The names under which NFS, FUSE, SMB and AFS keep a deleted file until it is closed. */
+    private static final Pattern DELETED =
+            Pattern.compile("\\.(nfs\\.?|fuse_hidden|smbdelete|__smb|__afs)[\\p{XDigit}.]{4,}");
 
     private final ScanOptions options;
 
@@ -53,6 +58,7 @@ final class Exclusions {
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());
             if (match == GlobList.Match.NEGATED) return Optional.empty();
         }
+        if (!isFolder && DELETED.matcher(names.getLast()).matches()) return Optional.of(LeftOutReason.DELETED);
         return names.contains(Bytecode.FOLDER) && Bytecode.isStaleElsewhere(location)
                 ? Optional.of(LeftOutReason.BYTECODE)
                 : Optional.empty();

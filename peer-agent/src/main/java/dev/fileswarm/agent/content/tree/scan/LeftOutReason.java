@@ -7,7 +7,8 @@ public enum LeftOutReason {
     EXCLUDED("matched by --exclude"),
     IGNORED("matched by .fileswarmignore"),
     SPECIAL_FILE("sockets, devices and pipes"),
-    BYTECODE("Python bytecode that receivers would compile again");
+    BYTECODE("Python bytecode that receivers would compile again"),
+    DELETED("deleted files that a program still has open");
 
     private final String description;
 

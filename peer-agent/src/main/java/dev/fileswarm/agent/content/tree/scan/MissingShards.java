@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -46,7 +47,11 @@ final class MissingShards {
     private static final int MAX_MISSING = 100_000;
 
     /** The files whose paths differ only in the number between the prefix and the suffix. */
-    private record Series(String prefix, String suffix, int total) {}
+    private record Series(String prefix, String suffix, int total) {
+        String pathOf(String digits) {
+            return prefix + digits + suffix;
+        }
+    }
 
     /** The numbers that a series has, as its names write them. */
     private final Map<Series, Map<Integer, String>> numbers = new LinkedHashMap<>();
@@ -86,9 +91,23 @@ final class MissingShards {
 
     PathSample find(Source source, TreeIndex tree) {
         Set<String> missing = new TreeSet<>(placeholders);
-        numbers.forEach((series, present) ->
-                gapsIn(series, present).limit(MAX_MISSING - missing.size()).forEach(missing::add));
-        if (source.isFolder()) indexes.forEach(index -> missing.addAll(absentOf(index, source, tree)));
+        Map<Series, Map<Integer, String>> unindexed = new LinkedHashMap<>(numbers);
+        for (String index : source.isFolder() ? indexes : List.<String>of()) {
+            String folder = TreePaths.parent(index);
+            Set<String> shards = shardsNamedIn(source.locate(index)).stream()
+                    .map(name -> TreePaths.child(folder, name))
+                    .collect(Collectors.toSet());
+            missing.addAll(absentOf(shards, folder, tree));
+            // Loaders follow the index, and some models have fewer shards than their names say.
+            unindexed
+                    .entrySet()
+                    .removeIf(series -> series.getValue().values().stream()
+                            .map(series.getKey()::pathOf)
+                            .allMatch(shards::contains));
+        }
+        unindexed.forEach((series, present) -> gapsIn(series, present)
+                .limit(Math.max(0, MAX_MISSING - missing.size()))
+                .forEach(missing::add));
         return new PathSample(
                 missing.size(), missing.stream().limit(PathSample.MAX_PATHS).toList());
     }
@@ -102,20 +121,15 @@ final class MissingShards {
         return IntStream.range(first, first + series.total())
                 .filter(number -> !present.containsKey(number))
                 .mapToObj(Integer::toString)
-                .map(digits ->
-                        series.prefix() + "0".repeat(Math.max(0, width - digits.length())) + digits + series.suffix());
+                .map(digits -> series.pathOf("0".repeat(Math.max(0, width - digits.length())) + digits));
     }
 
-    private static List<String> absentOf(String index, Source source, TreeIndex tree) {
-        String folder = TreePaths.parent(index);
-        Set<String> names = shardsNamedIn(source.locate(index));
-        List<String> absent = names.stream()
-                .map(name -> TreePaths.child(folder, name))
-                .filter(path -> tree.find(path).isEmpty())
-                .toList();
+    private static List<String> absentOf(Set<String> shards, String folder, TreeIndex tree) {
+        List<String> absent =
+                shards.stream().filter(path -> tree.find(path).isEmpty()).toList();
         // A selection of "*.json" and one format also has the indexes of the other formats.
-        boolean isOfOtherFormat = !names.isEmpty()
-                && absent.size() == names.size()
+        boolean isOfOtherFormat = !shards.isEmpty()
+                && absent.size() == shards.size()
                 && tree.children(folder).anyMatch(MissingShards::isWeights);
         return isOfOtherFormat ? List.of() : absent;
     }

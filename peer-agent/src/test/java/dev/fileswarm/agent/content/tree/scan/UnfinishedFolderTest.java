@@ -100,6 +100,38 @@ class UnfinishedFolderTest extends ScanFixture {
     }
 
     @Test
+    void an_index_outranks_the_total_in_the_names_of_its_own_shards() throws Exception {
+        new TestTree()
+                .file("a-00001-of-00004.safetensors", "x")
+                .file("b-00001-of-00002.safetensors", "x")
+                .file("model.safetensors.index.json", """
+                        {"weight_map": {"x": "a-00001-of-00004.safetensors", "y": "a-00002-of-00004.safetensors"}}""")
+                .writeFolder(source);
+        assertThat(scan().summary().missingShards().paths())
+                .containsExactly("a-00002-of-00004.safetensors", "b-00002-of-00002.safetensors");
+
+        shell("echo x | tee a-00002-of-00004.safetensors >b-00002-of-00002.safetensors");
+        assertThat(warnings(scan())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ".nfs000123, 0",
+        ".nfs00000000012c4a7f00000003, 0",
+        ".fuse_hidden0001, 0",
+        ".smbdeleteAAA1f4.4, 0",
+        ".__smb001A, 0",
+        ".__afs3F2A, 0",
+        ".nfsrc, 1",
+        ".nfsd, 1"
+    })
+    void deleted_files_that_are_still_open_are_left_out(String name, int files) throws Exception {
+        new TestTree().file(name, "x").writeFolder(source);
+
+        assertThat(scan().summary().fileCount()).isEqualTo(files);
+    }
+
+    @Test
     void excluded_and_temporary_files_may_appear() throws Exception {
         assertThat(warnings(scanDuring("touch train.log gone && rm gone"))).isEmpty();
     }
