@@ -45,10 +45,7 @@ public final class PushWarnings {
         List<String> warnings = new ArrayList<>();
         for (String secrets : ofSecrets(isPrivate ? "reader" : "member", scan.likelySecrets(), scan.restricted()))
             warnings.add(secrets + "leave them out with --exclude or .fileswarmignore");
-        if (scan.incomplete().count() > 0) {
-            warnings.add("these files look incomplete: " + scan.incomplete().names()
-                    + "; check that the program that writes or downloads them has finished");
-        }
+        ofIncomplete(scan.incomplete()).ifPresent(warnings::add);
         ofMissingShards(scan).ifPresent(warnings::add);
         if (scan.lateChanges().count() > 0) {
             warnings.add("these paths were added or changed during the push, too late for this version: "
@@ -56,6 +53,12 @@ public final class PushWarnings {
         }
         scan.collisions().stream().limit(MAX_COLLISIONS).map(PushWarnings::of).forEach(warnings::add);
         return warnings;
+    }
+
+    public static Optional<String> ofIncomplete(PathSample files) {
+        if (files.count() == 0) return Optional.empty();
+        return Optional.of("these files look incomplete: " + files.names()
+                + "; check that the program that writes or downloads them has finished");
     }
 
     public static Optional<String> ofMissingShards(ScanSummary scan) {

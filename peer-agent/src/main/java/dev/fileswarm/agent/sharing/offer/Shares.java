@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.offer;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
@@ -39,7 +40,9 @@ public final class Shares implements AutoCloseable {
 
     private static final String NOTHING_IN =
             "nothing to offer (links, pipes, dot files and Fileswarm's own files are skipped) in ";
-    private static final Duration QUIET = Duration.ofMillis(500);
+
+    /** Outlasts the short pauses of a writer that {@link IncompleteFiles} cannot see, such as one on another machine. */
+    private static final Duration QUIET = Duration.ofMillis(2_500);
 
     private final SharedFiles sharedFiles;
     private final OfferSync offers;
@@ -78,7 +81,8 @@ public final class Shares implements AutoCloseable {
         OfferBatch batch = new OfferBatch(sharedFiles, offers, standing, listener);
         try {
             for (String path : request.paths()) {
-                for (Path file : files(Path.of(path), batch)) {
+                List<Path> files = files(Path.of(path), batch);
+                for (Path file : request.watch() ? finished(files) : files) {
                     add(file, request, batch);
                     batch.sendIfDue();
                     requireUninterrupted();
@@ -127,6 +131,20 @@ public final class Shares implements AutoCloseable {
             batch.refuse(path, "folder-unreadable", why(e));
             return List.of();
         }
+    }
+
+    /** Waits for at most one quiet period. The watch offers the other files later. */
+    private static List<Path> finished(List<Path> files) throws InterruptedException {
+        long newestMillis = files.stream()
+                .mapToLong(file -> file.toFile().lastModified())
+                .max()
+                .orElse(0);
+        Thread.sleep(Math.clamp(newestMillis + QUIET.toMillis() - System.currentTimeMillis(), 0, QUIET.toMillis()));
+        IncompleteFiles incomplete = new IncompleteFiles();
+        return files.stream()
+                .filter(file -> file.toFile().lastModified() <= newestMillis
+                        && incomplete.reasonFor(file).isEmpty())
+                .toList();
     }
 
     private void add(Path file, OfferRequest request, OfferBatch batch) throws InterruptedException {

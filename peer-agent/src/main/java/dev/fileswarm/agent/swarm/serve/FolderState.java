@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.swarm.serve;
 
 import dev.fileswarm.agent.content.hash.FileStamp;
+import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
 /**
  * What is known of a watched folder, and which of its files may still be growing. For one thread.
  *
- * <p>A file is told of when two looks, {@code quietNanos} apart, found it the same.
+ * <p>A file is told of when two looks, {@code quietNanos} apart, found it the same, unless it still looks unfinished.
  */
 final class FolderState {
     private final Path root;
@@ -37,7 +38,7 @@ final class FolderState {
     private record Growing(FileStamp stamp, long sinceNanos) {}
 
     /** What to tell. */
-    record News(List<Path> settled, List<Path> deleted) {}
+    record News(List<Path> settled, List<Path> deleted, Map<Path, String> unfinished) {}
 
     /**
      * @param known is asked at each scan of everything; what is there and not among it is told of again
@@ -74,7 +75,7 @@ final class FolderState {
             told = new HashMap<>(known.get());
         }
         for (Path path : isScanDue ? Set.of(root) : touched) lookAt(path, nowNanos, gone);
-        News news = new News(new ArrayList<>(), new ArrayList<>());
+        News news = new News(new ArrayList<>(), new ArrayList<>(), new HashMap<>());
         forget(gone, news);
         settle(nowNanos, news);
         return news;
@@ -140,6 +141,7 @@ final class FolderState {
     }
 
     private void settle(long nowNanos, News news) {
+        IncompleteFiles incomplete = new IncompleteFiles();
         for (Path file : List.copyOf(growing.keySet())) {
             Growing former = growing.get(file);
             if (nowNanos - former.sinceNanos < quietNanos) continue;
@@ -150,7 +152,10 @@ final class FolderState {
                 growing.remove(file); // an event or the next scan tells that it is gone
                 continue;
             }
-            if (stamp.equals(former.stamp)) {
+            boolean isQuiet = stamp.equals(former.stamp);
+            if (isQuiet)
+                incomplete.reasonFor(file).ifPresent(reason -> news.unfinished().put(file, reason));
+            if (isQuiet && !news.unfinished().containsKey(file)) {
                 growing.remove(file);
                 told.put(file, stamp);
                 news.settled().add(file);

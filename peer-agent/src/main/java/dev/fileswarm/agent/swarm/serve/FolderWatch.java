@@ -25,12 +25,15 @@ public final class FolderWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FolderWatch.class);
 
     /** Without events, the folder is scanned once in this many quiet periods. */
-    private static final int POLL_QUIET_PERIODS = 10;
+    private static final int POLL_QUIET_PERIODS = 2;
 
     /** Hears what happened, one call at a time, on the watch's own thread. */
     public interface Listener {
         /** A file is new, or another than it was, and has stopped growing. */
         void settled(Path file);
+
+        /** A file has stopped growing, but is held back. Repeated after each quiet period. */
+        default void unfinished(Path file, String reason) {}
 
         void deleted(Path file);
 
@@ -101,6 +104,7 @@ public final class FolderWatch implements AutoCloseable {
 
     private void tell(FolderState.News news) {
         for (Path file : news.deleted()) tell(listener::deleted, file);
+        news.unfinished().forEach((file, reason) -> tell(path -> listener.unfinished(path, reason), file));
         for (Path file : news.settled()) {
             if (touched.isClosed()) return;
             tell(listener::settled, file);

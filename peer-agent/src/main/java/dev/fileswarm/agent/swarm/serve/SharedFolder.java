@@ -92,6 +92,11 @@ public final class SharedFolder implements AutoCloseable {
             }
         }
 
+        @Override
+        public void unfinished(Path file, String reason) {
+            refuse(file, SharedPath.refused(file, reason + "; waiting until it is finished"));
+        }
+
         private void refuse(Path file, IOException why) {
             String former = refusals.put(file, why.toString());
             if (!why.toString().equals(former)) listener.cannotShare(file, why);

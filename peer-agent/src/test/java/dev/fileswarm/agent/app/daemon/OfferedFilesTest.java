@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
@@ -348,6 +349,19 @@ class OfferedFilesTest extends ProviderAndAgent {
                         note -> assertThat(note.text())
                                 .contains("nothing to offer")
                                 .endsWith(empty.toString()));
+    }
+
+    @Test
+    void a_seed_that_starts_during_a_copy_offers_the_file_afterwards() throws Exception {
+        Path copy = Files.writeString(into.resolve("copy"), "half");
+        Files.writeString(into.resolve("whole"), "whole");
+
+        try (PausedWriter _ = new PausedWriter(copy)) {
+            agent.offer(new OfferRequest(List.of(into.toString()), null, null, false, true), NOBODY);
+            assertThat(agent.shares()).extracting(Share::name).containsExactly("whole");
+        }
+
+        Await.until(() -> agent.shares().size() == 2);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.swarm.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.swarm.serve.FolderState.News;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In virtual time: quiet is 10, everything is scanned every 1,000, and the first scan is at 0. */
 class FolderStateTest {
@@ -105,6 +108,43 @@ class FolderStateTest {
         Files.delete(file);
         Files.createSymbolicLink(file, folder.resolve("elsewhere"));
         assertThat(look(20, file).deleted()).containsExactly(file);
+    }
+
+    @Test
+    void a_file_waits_for_its_writer_but_not_for_a_reader() throws Exception {
+        Path file = Files.writeString(folder.resolve("f"), "half");
+        Process reader =
+                new ProcessBuilder("sleep", "60").redirectInput(file.toFile()).start();
+        try {
+            try (PausedWriter _ = new PausedWriter(file)) {
+                look(0);
+                assertThat(look(10).settled()).isEmpty();
+                assertThat(state.nanosToNext(10)).isEqualTo(10);
+            }
+            assertThat(look(20).settled()).containsExactly(file);
+        } finally {
+            reader.destroy();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"f.part", "f.aria2"})
+    void a_download_and_its_placeholder_wait_until_it_ends(String name) throws Exception {
+        Path file = Files.createFile(folder.resolve("f"));
+        Path download = Files.writeString(folder.resolve(name), "half");
+        look(0);
+        assertThat(look(10).settled()).isEmpty();
+
+        Files.delete(download);
+        assertThat(look(20).settled()).containsExactly(file);
+    }
+
+    @Test
+    void a_file_that_its_writer_left_truncated_waits() throws Exception {
+        Files.writeString(folder.resolve("f.parquet"), "PAR1 rows");
+        look(0);
+
+        assertThat(look(10).settled()).isEmpty();
     }
 
     @Test

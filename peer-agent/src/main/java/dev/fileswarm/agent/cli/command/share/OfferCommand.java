@@ -4,12 +4,14 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentEvent;
@@ -73,13 +75,18 @@ public final class OfferCommand extends Command {
             output().result(RecordFields.of(new OfferReport(0, 0, 0)));
             return ExitStatus.OK;
         }
-        OfferRequest request = request();
+        FailuresAmongMany missing = new FailuresAmongMany(invocation());
+        OfferRequest request = request(missing);
         limits.requireSense();
         limits.requireNoAgent(home());
         List<String> toOffer = pushOrExplainFolders(request.paths());
-        if (toOffer.isEmpty()) return ExitStatus.OK;
+        if (toOffer.isEmpty()) {
+            missing.endIfAny();
+            return ExitStatus.OK;
+        }
         OfferRequest rest = new OfferRequest(toOffer, request.chunks(), request.chunkSize(), sha1, false);
         OfferReport report = offer(BackgroundAgent.runningOrStarted(invocation(), limits), rest);
+        missing.endIfAny();
         output().result(RecordFields.of(report));
         return report.refused() == 0 ? ExitStatus.OK : ExitStatus.FAILED;
     }
@@ -90,14 +97,18 @@ public final class OfferCommand extends Command {
         OfferSummary summary = new OfferSummary(output(), verbose || chunks != null || chunkSize != null);
         AgentListener printer = output().isForPerson() ? summary : new AgentReporter(output());
         LikelySecrets secrets = new LikelySecrets();
+        IncompleteFiles incomplete = new IncompleteFiles();
         OfferReport report = agent.offer(request, event -> {
             printer.on(event);
-            if (event instanceof AgentEvent.Offered offered)
-                secrets.examine(Path.of(offered.share().path()));
+            if (!(event instanceof AgentEvent.Offered offered)) return;
+            Path file = Path.of(offered.share().path());
+            secrets.examine(file);
+            incomplete.examine(file);
         });
         if (output().isForPerson()) summary.finish();
         for (String warning : PushWarnings.ofSecrets("member", secrets.credentials(), secrets.restricted()))
             output().warn(Advice.of(warning + "take them back with: ").command("withdraw FILE"));
+        PushWarnings.ofIncomplete(incomplete.found()).ifPresent(output()::warn);
         return report;
     }
 
@@ -131,7 +142,7 @@ public final class OfferCommand extends Command {
         return toOffer;
     }
 
-    private OfferRequest request() {
+    private OfferRequest request(FailuresAmongMany missing) {
         if (chunks != null && chunkSize != null) {
             throw CommandFailure.usage("--chunks cannot be combined with --chunk-size", "leave one of them out");
         }
@@ -139,12 +150,19 @@ public final class OfferCommand extends Command {
             throw CommandFailure.usage("invalid value " + chunks + " for --chunks", "give 1 or more");
         }
         Long chunkBytes = chunkSize == null ? null : (Long) Sizes.parse(chunkSize, "--chunk-size");
-        List<String> paths = files.stream().map(file -> find(file).toString()).toList();
+        List<String> paths = new ArrayList<>();
+        for (Path file : files) {
+            try {
+                paths.add(find(file).toString());
+            } catch (CommandFailure e) {
+                missing.add(e);
+            }
+        }
         return new OfferRequest(paths, chunks, chunkBytes, sha1, false);
     }
 
     private Path find(Path file) {
-        Path here = surroundings().resolve(file);
+        Path here = surroundings().resolveForAgent(file);
         if (Files.exists(here)) return here;
         boolean isBareName = file.getNameCount() == 1 && !file.isAbsolute();
         if (isBareName && config().sharedFolder().isPresent()) {

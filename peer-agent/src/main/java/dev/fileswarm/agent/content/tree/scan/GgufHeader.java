@@ -2,20 +2,29 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.util.Map;
+import java.nio.charset.StandardCharsets;
 
 /** Reads the header of a little-endian GGUF file of version 2 or 3: metadata, then the shape and offset of each tensor. */
 final class GgufHeader {
+    private static final int UINT32 = 4;
     private static final int STRING = 8;
     private static final int ARRAY = 9;
     /** By the type of a metadata value. */
     private static final int[] VALUE_BYTES = {1, 1, 2, 2, 4, 4, 4, 1, 0, 0, 8, 8, 8};
-    /** By the type of a tensor, rounded down. Any other type takes at least one bit. */
-    private static final Map<Integer, Integer> ELEMENT_BITS =
-            Map.of(0, 32, 1, 16, 2, 4, 8, 8, 12, 4, 13, 5, 14, 6, 30, 16);
+    /** A multiple of every type's block. */
+    private static final int GROUP_ELEMENTS = 256;
+
+    /** The size of a group by {@code ggml_type}, from F32 to Q1_0; 0 for the types that ggml has removed. */
+    private static final int[] GROUP_BYTES = {
+        1024, 512, 144, 160, 0, 0, 176, 192, 272, 288, 84, 110, 144, 176, 210, 292, 66, 74, 98, 50, 144, 110, 82, 136,
+        256, 512, 1024, 2048, 2048, 56, 512, 0, 0, 0, 54, 66, 0, 0, 0, 136, 144, 36
+    };
+
+    private static final String ALIGNMENT_KEY = "general.alignment";
 
     private final DataInputStream in;
     private long position;
+    private int alignment = 32;
 
     GgufHeader(DataInputStream in) {
         this.in = in;
@@ -26,23 +35,40 @@ final class GgufHeader {
         skip(2 * Integer.BYTES); // magic number and version
         long tensors = readLong();
         for (long values = readLong(); values > 0; values--) {
-            skip(readLong()); // the key
-            if (!skipValue()) return 0;
+            boolean isAlignment = readsKey(ALIGNMENT_KEY);
+            int type = readInt();
+            if (isAlignment && type == UINT32) alignment = Math.max(1, readInt());
+            else if (!skipValue(type)) return 0;
         }
         long dataBytes = 0;
         for (; tensors > 0; tensors--) {
             skip(readLong()); // the name
             long elements = 1;
             for (int dimensions = readInt(); dimensions > 0; dimensions--) elements *= readLong();
-            long tensorBytes = elements * ELEMENT_BITS.getOrDefault(readInt(), 1) / Byte.SIZE;
+            long tensorBytes = elements * groupBytes(readInt()) / GROUP_ELEMENTS;
             dataBytes = Math.max(dataBytes, readLong() + tensorBytes);
         }
-        return position + dataBytes;
+        return dataBytes == 0 ? position : Math.ceilDiv(position, alignment) * alignment + dataBytes;
+    }
+
+    /** A later type takes at least one bit for each element. */
+    private static int groupBytes(int type) {
+        return Math.max(GROUP_ELEMENTS / Byte.SIZE, type >= 0 && type < GROUP_BYTES.length ? GROUP_BYTES[type] : 0);
+    }
+
+    /** Consumes a key, and returns whether it is the given one. */
+    private boolean readsKey(String key) throws IOException {
+        long length = readLong();
+        if (length != key.length()) {
+            skip(length);
+            return false;
+        }
+        position += length;
+        return key.equals(new String(in.readNBytes(key.length()), StandardCharsets.US_ASCII));
     }
 
     /** Returns false for an unknown type or a nested array. */
-    private boolean skipValue() throws IOException {
-        int type = readInt();
+    private boolean skipValue(int type) throws IOException {
         long count = 1;
         if (type == ARRAY) {
             type = readInt();

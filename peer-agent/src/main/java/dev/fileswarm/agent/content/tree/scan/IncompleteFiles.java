@@ -1,12 +1,21 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Collects the signs that a folder is still being written, or was copied in part. A heuristic for a warning. */
-final class IncompleteFiles {
-    private static final Set<String> DOWNLOAD_SUFFIXES = Set.of("aria2", "crdownload", "incomplete");
+/** Finds the signs that files are still being written, or were copied in part. A heuristic. Each pass over files needs a new instance. */
+public final class IncompleteFiles {
+    private static final Set<String> DOWNLOAD_SUFFIXES =
+            Set.of("!qB", "aria2", "crdownload", "filepart", "incomplete", "part", "partial");
+
+    /** While these exist, aria2 and Firefox have an unfinished file under the final name too. */
+    private static final List<String> COMPANION_SUFFIXES = List.of(".aria2", ".part");
+
     private static final Set<String> PROBED_SUFFIXES = Set.of(
             "bin", "ckpt", "gguf", "jar", "keras", "npz", "onnx", "parquet", "pt", "pth", "safetensors", "whl", "zip");
 
@@ -17,24 +26,59 @@ final class IncompleteFiles {
 
     private PathSample files = PathSample.NONE;
     private int smallFiles;
+    private @Nullable FileWriters writers;
 
+    /** Says why a single file looks unfinished. */
+    public Optional<String> reasonFor(Path file) {
+        String name = file.getFileName().toString();
+        if (DOWNLOAD_SUFFIXES.contains(suffixOf(name))
+                || COMPANION_SUFFIXES.stream().anyMatch(suffix -> new File(file + suffix).exists()))
+            return Optional.of("it looks like an unfinished download");
+        if (hasWriter(file)) return Optional.of("a program has it open for writing");
+        return hasKnownFormat(name) && isTruncated(file, suffixOf(name))
+                ? Optional.of("it looks truncated")
+                : Optional.empty();
+    }
+
+    /** Collects a single file if it looks unfinished. */
+    public void examine(Path file) {
+        if (reasonFor(file).isPresent()) files = files.plus(file.toString());
+    }
+
+    /** Collects a file of a tree. A training job may keep its logs and its mapped {@code *.bin} arrays open during a push. */
     void examine(String path, Path location, long sizeBytes) {
-        int dot = path.lastIndexOf('.');
-        if (dot < 0) return;
-        String suffix = path.substring(dot + 1);
+        String suffix = suffixOf(path);
         if (DOWNLOAD_SUFFIXES.contains(suffix)) files = files.plus(path);
-        boolean isIndex = path.endsWith(".safetensors.index.json") || path.endsWith(".bin.index.json");
-        if (!isIndex && !PROBED_SUFFIXES.contains(suffix)) return;
-
+        if (!hasKnownFormat(path)) return;
         if (sizeBytes < SMALL_FILE_BYTES && smallFiles++ >= MAX_PROBED_SMALL_FILES) return;
+        if (isTruncated(location, suffix) || (!suffix.equals("bin") && hasWriter(location))) files = files.plus(path);
+    }
+
+    private boolean hasWriter(Path file) {
+        if (writers == null) writers = new FileWriters();
+        return writers.isOpen(file);
+    }
+
+    private static String suffixOf(String path) {
+        int dot = path.lastIndexOf('.');
+        return dot < 0 ? "" : path.substring(dot + 1);
+    }
+
+    private static boolean hasKnownFormat(String path) {
+        return PROBED_SUFFIXES.contains(suffixOf(path))
+                || path.endsWith(".safetensors.index.json")
+                || path.endsWith(".bin.index.json");
+    }
+
+    private static boolean isTruncated(Path file, String suffix) {
         try {
-            if (Truncation.isEvident(location, suffix)) files = files.plus(path);
+            return Truncation.isEvident(file, suffix);
         } catch (IOException e) {
-            // Hashing reports a file that cannot be read.
+            return false; // hashing reports a file that cannot be read
         }
     }
 
-    PathSample found() {
+    public PathSample found() {
         return files;
     }
 }

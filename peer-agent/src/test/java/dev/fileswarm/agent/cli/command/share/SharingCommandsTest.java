@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -163,6 +164,44 @@ class SharingCommandsTest {
 
         assertThat(ran.out()).contains("\"kind\":\"downloaded\",\"name\":\"later.txt\"", "\"serving\":false");
         assertThat(cleo.agents()).isEmpty();
+    }
+
+    @Test
+    void offer_warns_of_an_unfinished_file() throws IOException {
+        String path = file("copy.iso", "half");
+
+        try (PausedWriter _ = new PausedWriter(Path.of(path))) {
+            assertThat(anna.run("offer", path).err()).contains("look incomplete", "copy.iso");
+        }
+        assertThat(anna.run("offer", path).err()).doesNotContain("incomplete");
+    }
+
+    @Test
+    void a_missing_file_does_not_stop_the_other_offers() throws IOException {
+        var ran = anna.run("offer", "absent.txt", file("present.txt", "present"));
+
+        assertThat(ran.status()).isEqualTo(3);
+        assertThat(ran.err()).contains("absent.txt");
+        assertThat(ran.out()).contains("offered present.txt");
+    }
+
+    @Test
+    void two_dots_after_a_link_lead_to_the_parent_of_its_target() throws IOException {
+        Path link =
+                Files.createSymbolicLink(folder.resolve("link"), Files.createDirectories(folder.resolve("far/away")));
+        file("far/meant.txt", "1");
+        file("meant.txt", "another file");
+
+        assertThat(anna.run("offer", link + "/../meant.txt").out()).contains(" 1 B");
+    }
+
+    @Test
+    void a_path_that_would_mean_another_file_to_the_agent_is_resolved_by_the_command() throws IOException {
+        Path real = Path.of(file("own.txt", "own")).toRealPath();
+
+        assertThat(anna.surroundings().resolveForAgent(Path.of("/proc/self/root" + real)))
+                .isEqualTo(real);
+        assertThat(anna.run("push", "/dev/fd/999999", "piped").err()).contains("save its data to a file first");
     }
 
     @Test

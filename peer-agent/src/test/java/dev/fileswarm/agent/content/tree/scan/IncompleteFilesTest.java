@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.content.tree.TestTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class IncompleteFilesTest {
@@ -45,6 +47,7 @@ class IncompleteFilesTest {
                 .putLong(4)
                 .putInt(0)
                 .putLong(0);
+        gguf.position(128); // tensors start at a multiple of 32
         ByteArrayOutputStream zip = new ByteArrayOutputStream();
         try (ZipOutputStream out = new ZipOutputStream(zip)) {
             out.putNextEntry(new ZipEntry("data.pkl"));
@@ -64,6 +67,32 @@ class IncompleteFilesTest {
             assertThat(found()).as("%d bytes", length).containsExactly(name);
         }
         Files.write(folder.resolve(name), whole);
+        assertThat(found()).isEmpty();
+    }
+
+    @Test
+    void weights_that_are_open_for_writing_are_reported_but_a_log_is_not() throws Exception {
+        Path preallocated = Files.write(folder.resolve("model.onnx"), new byte[100]);
+
+        try (PausedWriter _ = new PausedWriter(preallocated);
+                PausedWriter _ = new PausedWriter(folder.resolve("train.log"))) {
+            assertThat(found()).containsExactly("model.onnx");
+        }
+        assertThat(found()).isEmpty();
+    }
+
+    /** The sizes are those of 256 elements. */
+    @ParameterizedTest
+    @CsvSource({"0, 1024, 32", "2, 144, 64", "10, 84, 32", "14, 210, 8", "23, 136, 32", "39, 136, 32", "41, 36, 32"})
+    void a_gguf_file_that_lacks_one_byte_is_reported(int type, int tensorBytes, int alignment) throws Exception {
+        ByteBuffer gguf = buffer().put(ascii("GGUF")).putInt(3).putLong(1).putLong(1);
+        gguf.putLong(17).put(ascii("general.alignment")).putInt(4).putInt(alignment);
+        gguf.putLong(1).put(ascii("t")).putInt(1).putLong(256).putInt(type).putLong(0);
+        int sizeBytes = Math.ceilDiv(gguf.position(), alignment) * alignment + tensorBytes;
+
+        Files.write(folder.resolve("model.gguf"), Arrays.copyOf(gguf.array(), sizeBytes - 1));
+        assertThat(found()).containsExactly("model.gguf");
+        Files.write(folder.resolve("model.gguf"), Arrays.copyOf(gguf.array(), sizeBytes));
         assertThat(found()).isEmpty();
     }
 

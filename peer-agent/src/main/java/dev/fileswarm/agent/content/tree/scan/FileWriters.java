@@ -1,0 +1,62 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Finds the files that other processes have open for writing. Sees only the processes that Linux lets this account inspect. */
+final class FileWriters {
+    /** The links in {@code /proc/PID/fd}, by file name. A container has other paths, and following every link could hang on a dead mount. */
+    private final Map<Path, List<Path>> descriptors = new HashMap<>();
+
+    FileWriters() {
+        String self = Long.toString(ProcessHandle.current().pid());
+        for (Path process : list(Path.of("/proc"))) {
+            String id = process.getFileName().toString();
+            if (Character.isDigit(id.charAt(0)) && !id.equals(self))
+                list(process.resolve("fd")).forEach(this::add);
+        }
+    }
+
+    private static List<Path> list(Path folder) {
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.toList();
+        } catch (IOException | UncheckedIOException endedOrForeign) {
+            return List.of();
+        }
+    }
+
+    private void add(Path descriptor) {
+        try {
+            Path name = Files.readSymbolicLink(descriptor).getFileName();
+            if (name != null)
+                descriptors.computeIfAbsent(name, _ -> new ArrayList<>()).add(descriptor);
+        } catch (IOException e) {
+            // It has been closed.
+        }
+    }
+
+    boolean isOpen(Path file) {
+        return descriptors.getOrDefault(file.getFileName(), List.of()).stream()
+                .anyMatch(descriptor -> writes(descriptor, file));
+    }
+
+    /** The link's permissions are the descriptor's access mode. */
+    private static boolean writes(Path descriptor, Path file) {
+        try {
+            return Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS)
+                            .contains(PosixFilePermission.OWNER_WRITE)
+                    && Files.isSameFile(descriptor, file);
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+}
