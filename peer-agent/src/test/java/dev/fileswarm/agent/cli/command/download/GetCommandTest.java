@@ -234,8 +234,12 @@ class GetCommandTest {
 
     @Test
     void a_file_without_a_source_is_named_and_does_not_hold_up_the_others() throws Exception {
-        offer("gone.bin", "gone");
-        Files.delete(source.resolve("gone.bin"));
+        CommandLineRunner fred = homes.online("fred");
+        AgentHomes.succeed(
+                fred,
+                "offer",
+                Files.writeString(source.resolve("gone.bin"), "gone").toString());
+        AgentHomes.succeed(fred, "stop");
         FutureTask<CommandLineRunner.Ran> get = new FutureTask<>(() -> get("a.csv", "gone.bin", "b.csv"));
         Thread.startVirtualThread(get);
 

@@ -90,9 +90,9 @@ class IncompleteFilesTest {
         gguf.putLong(1).put(ascii("t")).putInt(1).putLong(256).putInt(type).putLong(0);
         int sizeBytes = Math.ceilDiv(gguf.position(), alignment) * alignment + tensorBytes;
 
-        Files.write(folder.resolve("model.gguf"), Arrays.copyOf(gguf.array(), sizeBytes - 1));
+        Files.write(folder.resolve("model.gguf"), Arrays.copyOf(withData(gguf), sizeBytes - 1));
         assertThat(found()).containsExactly("model.gguf");
-        Files.write(folder.resolve("model.gguf"), Arrays.copyOf(gguf.array(), sizeBytes));
+        Files.write(folder.resolve("model.gguf"), Arrays.copyOf(withData(gguf), sizeBytes));
         assertThat(found()).isEmpty();
     }
 
