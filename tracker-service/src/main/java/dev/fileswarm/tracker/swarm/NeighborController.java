@@ -5,6 +5,7 @@ import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Connectivity;
 import dev.fileswarm.tracker.peer.PeerInfo;
@@ -69,7 +70,7 @@ class NeighborController {
             @Nullable
             String selection,
 
-            @NotNull @Min(0) @Max((1L << 53) - 1) @Schema(description = "When the download started, since 1970.")
+            @NotNull @Min(0) @Max(Report.MAX_INTEGER) @Schema(description = "When the download started, since 1970.")
             Long startedAtMillis,
 
             @Size(max = MAX_PEERS) @Schema(description = "Names to look for in your site.") @Nullable
