@@ -15,7 +15,8 @@ import org.jspecify.annotations.NullMarked;
  * <p>Words are folded, so that case and accents do not matter. Scripts without spaces between words would need a
  * dictionary to find them, and dictionaries lack most proper names. Such text is indexed by its suffixes instead, which
  * lets a query match at any position. A word is also indexed by its suffixes at each change of case or between letters and
- * digits, so {@code QuarterlyReport2026} has the terms {@code report2026} and {@code 2026}.
+ * digits, so {@code QuarterlyReport2026} has the terms {@code report2026} and {@code 2026}. A compound is also
+ * indexed without its punctuation, so {@code wi-fi} has the term {@code wifi}.
  *
  * <p>Terms contain only letters, digits and marks, so they need no quoting in a regular expression.
  */
@@ -24,7 +25,7 @@ final class SearchTerms {
     /** Suffixes are truncated to this many code points, which keeps the index linear in the length of a name. */
     private static final int MAX_SUFFIX = 8;
 
-    /** Bounds the terms of a name that changes case often, such as base64 text. */
+    /** Bounds the terms of a name that changes case often, such as base64 text, or that joins many words. */
     private static final int MAX_WORD_PARTS = 24;
 
     /** Han, kana with its length mark, Korean (which joins compounds), and the scripts of Southeast Asia. */
@@ -33,8 +34,9 @@ final class SearchTerms {
 
     private static final String UNSPACED_LETTER = "[\\p{L}\\p{N}&&[" + UNSPACED + "]]";
     private static final String SPACED_LETTER = "[\\p{L}\\p{N}&&[^" + UNSPACED + "]]";
-    private static final Pattern RUN = Pattern.compile("(?<unspaced>" + UNSPACED_LETTER + "[" + UNSPACED_LETTER
-            + "\\p{M}]*)|" + SPACED_LETTER + "[" + SPACED_LETTER + "\\p{M}]*");
+    private static final String SPACED_WORD = SPACED_LETTER + "[" + SPACED_LETTER + "\\p{M}]*+";
+    private static final Pattern RUN =
+            Pattern.compile("(?<unspaced>" + UNSPACED_LETTER + "[" + UNSPACED_LETTER + "\\p{M}]*)|" + SPACED_WORD);
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}\\p{M}]*");
     private static final Pattern UNFOLDED_WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
@@ -42,6 +44,15 @@ final class SearchTerms {
     private static final Pattern PART_START =
             Pattern.compile("(?<=[\\p{Ll}\\p{M}])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})"
                     + "|(?<=[\\p{L}\\p{M}])(?=\\p{Nd})|(?<=\\p{Nd})(?=\\p{L})");
+
+    /** A dash, an underscore, an apostrophe, a dot that does not start the extension, or a space before a number. */
+    private static final String JOINER = "(?:[\\p{Pd}_'’]|\\.(?!\\p{L}\\p{Alnum}*$)| (?=\\d))";
+
+    /** A word, and up to three more that are joined to it. These are in a lookahead, so each starts a match of its own. */
+    private static final Pattern COMPOUND =
+            Pattern.compile(SPACED_WORD + "(?=(?<rest>(?:" + JOINER + SPACED_WORD + "){0,3}))");
+
+    private static final Pattern PUNCTUATION = Pattern.compile("[\\p{P} ]");
 
     /** The parts of a hash mean nothing, and would match most short queries. */
     private static final Pattern HASH = Pattern.compile("(?=.*\\d)\\p{XDigit}{12,}");
@@ -73,6 +84,7 @@ final class SearchTerms {
                 .flatMap(word -> PART_START.matcher(word).results().map(part -> word.substring(part.start())))
                 .limit(MAX_WORD_PARTS)
                 .forEach(suffix -> addTerms(suffix, 1, terms));
+        addCompounds(name, terms);
         return List.copyOf(terms);
     }
 
@@ -103,6 +115,16 @@ final class SearchTerms {
             for (int start = 0; start < points.length; start += step)
                 terms.add(new String(points, start, Math.min(MAX_SUFFIX, points.length - start)));
         }
+    }
+
+    private static void addCompounds(String name, Set<String> terms) {
+        COMPOUND.matcher(fold(name))
+                .results()
+                .filter(word -> !word.group("rest").isEmpty())
+                .limit(MAX_WORD_PARTS)
+                .map(word ->
+                        word.group() + PUNCTUATION.matcher(word.group("rest")).replaceAll(""))
+                .forEach(terms::add);
     }
 
     private static String fold(String text) {

@@ -38,15 +38,18 @@ class SearchReindexerTest {
                         IntStream.range(from, from + OfferRequest.MAX_OFFERS)
                                 .mapToObj(i -> "file " + i)
                                 .toList());
-            offer(ann, List.of("Crème.txt", "AnnualReport2026.pdf", "北区销售数据.csv"));
+            offer(ann, List.of("Crème.txt", "wi-fi.pdf", "AnnualReport2026.pdf", "北区销售数据.csv"));
             TestVersion.of(ann, "Modèle", 1).publish().is(201);
             TestVersion.of(ann, "SpeechModel3", 1).publish().is(201);
+            TestVersion.of(ann, "Llama-3.1", 1).publish().is(201);
             MongoOperations mongo = before.bean(MongoOperations.class);
             storeOldTerms(mongo, "offers", "Crème.txt", "crème", "txt");
             storeOldTerms(mongo, "offers", "北区销售数据.csv", "北区销售数据", "csv");
             storeOldTerms(mongo, "artifacts", "Modèle", "modèle");
             storeOldTerms(mongo, "offers", "AnnualReport2026.pdf", "annualreport2026", "pdf");
             storeOldTerms(mongo, "artifacts", "SpeechModel3", "speechmodel3");
+            storeOldTerms(mongo, "offers", "wi-fi.pdf", "wi", "fi", "pdf");
+            storeOldTerms(mongo, "artifacts", "Llama-3.1", "llama", "3", "1");
             assertThat(count(before.api(), "offers", "销售")).isZero();
             before.stop();
 
@@ -57,6 +60,8 @@ class SearchReindexerTest {
                 assertThat(count(after.api(), "artifacts", "modele")).isOne();
                 assertThat(count(after.api(), "offers", "report")).isOne();
                 assertThat(count(after.api(), "artifacts", "model3")).isOne();
+                assertThat(count(after.api(), "offers", "wifi")).isOne();
+                assertThat(count(after.api(), "artifacts", "llama3.1")).isOne();
             }
         }
     }

@@ -10,6 +10,8 @@ import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import java.net.URLEncoder;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,16 @@ class SearchTermsTest {
         QuarterlyReport2026.pdf | quarterlyreport
         parseHTTPResponse.js | http response
         llama3Instruct70b.gguf | instruct 70b
+        wi-fi.pdf | wifi
+        Office Wi‑Fi_setup.pdf | wifi office
+        Llama-3.1.gguf | llama3.1
+        Llama 3.1.gguf | llama3.1
+        Llama3.1.gguf | llama-3.1
+        Meta-Llama-3.1-8B-Q4_K_M.gguf | llama31 q4km
+        2026-01-31.log | 20260131
+        O’Brien.txt | obrien
+        node.js guide.pdf | nodejs
+        Porte-clés.jpg | portecles
         2026budget.xlsx | budget
         CaféÉté2026.jpg | ete
         Cafe\u0301Menu.txt | menu
@@ -68,6 +80,9 @@ class SearchTermsTest {
         QuarterlyReport2026.pdf | port
         QuarterlyReport2026.pdf | 26
         README.md | me
+        note.svg | notes
+        car tax.pdf | cart
+        wi-fi.pdf | fiwi
         3fa85f645717beef.bin | beef
         Crème.txt | reme
         北区销售数据.csv | 售销
@@ -87,6 +102,13 @@ class SearchTermsTest {
     @Test
     void a_name_that_changes_case_often_has_few_terms() {
         assertThat(SearchTerms.ofName("xY".repeat(127))).hasSizeLessThan(30);
+    }
+
+    @Test
+    void a_name_of_many_words_has_few_compounds() {
+        String name = IntStream.range(0, 80).mapToObj(Integer::toString).collect(Collectors.joining("-"));
+
+        assertThat(SearchTerms.ofName(name)).hasSizeLessThan(110);
     }
 
     private static List<String> offerAndSearch(String name, String query) {
