@@ -371,6 +371,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
       summary: List an artifact's archives
       tags:
       - rollouts
@@ -1453,6 +1456,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
       summary: Get the readers of a private artifact
       tags:
       - artifacts
@@ -3872,6 +3878,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
       summary: Get the owner's signed list of an artifact's writers
       tags:
       - artifacts
@@ -4108,6 +4117,10 @@ paths:
         schema:
           type: string
           description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "204":
           description: No Content
@@ -4261,6 +4274,10 @@ paths:
         schema:
           type: string
           description: A peer name (case-insensitive).
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "204":
           description: No Content
@@ -6557,9 +6574,7 @@ paths:
         name: Prefer
         required: false
         schema:
-          type: array
-          items:
-            type: string
+          type: string
       responses:
         "200":
           content:
@@ -8503,6 +8518,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
       summary: List the mirrors' records of one kind
       tags:
       - mirrors
@@ -9276,6 +9294,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
       summary: Get totals and the store's health
       tags:
       - overview
@@ -10740,12 +10761,10 @@ paths:
         schema:
           type: string
           description: A peer name (case-insensitive).
-          maxLength: 255
           not:
             type: string
-            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
-              u3164\\uFFA0]*$"
-          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       responses:
         "200":
           content:
@@ -10869,12 +10888,10 @@ paths:
         schema:
           type: string
           description: A peer name (case-insensitive).
-          maxLength: 255
           not:
             type: string
-            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
-              u3164\\uFFA0]*$"
-          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       requestBody:
         content:
           application/json:
@@ -11512,6 +11529,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`store-unavailable`: Store unavailable."
+      security:
+      - token: []
+      - {}
       summary: List a tag's recent moves
       tags:
       - rollouts
@@ -14255,7 +14275,7 @@ components:
           maxLength: 300
         state:
           type: string
-          pattern: waiting|downloading|archived|failed
+          pattern: ^(waiting|downloading|archived|failed)$
       required:
       - number
       - state
@@ -14952,6 +14972,10 @@ components:
           - string
           - "null"
           description: The member whose key the invitation replaces. Feature `successions`.
+          not:
+            type: string
+            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
         reusableNames:
           type:
           - boolean
@@ -15058,7 +15082,7 @@ components:
           type: string
           description: "Whether the tracker could connect to it. Unknown while offline,\
             \ and before 0.3.0."
-          pattern: reachable|unreachable|not-listening|unknown
+          pattern: ^(reachable|unreachable|not-listening|unknown)$
         registeredAt:
           type: string
           format: date-time
@@ -15428,21 +15452,21 @@ components:
           minLength: 0
         kind:
           type: string
-          pattern: patterns|revision|listing|file
+          pattern: ^(patterns|revision|listing|file)$
         name:
           type: string
-          pattern: "[^\\x00-\\x20]{1,255}"
+          pattern: "^[^\\x00-\\x20]{1,255}$"
         path:
           type: string
           maxLength: 4096
           minLength: 0
-          pattern: "[^\\x00-\\x1f]*"
+          pattern: "^[^\\x00-\\x1f]*$"
         repository:
           type: string
-          pattern: "[!-~]{1,255}"
+          pattern: "^[!-~]{1,255}$"
         signature:
           type: string
-          pattern: "[A-Za-z0-9_-]{86}"
+          pattern: "^[A-Za-z0-9_-]{86}$"
         time:
           type: integer
           format: int64
@@ -15452,7 +15476,7 @@ components:
           type: string
           maxLength: 16384
           minLength: 0
-          pattern: "[ -~]*"
+          pattern: "^[ -~]*$"
       required:
       - discardedAt
       - key
@@ -17116,11 +17140,17 @@ components:
           minimum: 0
         name:
           type: string
+          maxLength: 255
+          not:
+            type: string
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
         salt:
           type: string
           description: "Random, so that the entry's digest does not reveal a private\
             \ name."
-          pattern: "[0-9a-f]{32}"
+          pattern: "^[0-9a-f]{32}$"
       required:
       - lastCounter
       - lastNumber

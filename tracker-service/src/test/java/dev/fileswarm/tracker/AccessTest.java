@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What a closed tracker shows, and to whom. */
 @Tag("slow")
@@ -31,6 +32,20 @@ class AccessTest {
         api.get("/openapi").is(200);
         api.get("/v3/api-docs").is(200);
         api.get("/swagger-ui/index.html").is(200);
+    }
+
+    @Test
+    void the_contract_names_the_operations_that_an_open_tracker_answers_without_a_token() {
+        assertThat(ContractCheck.emitted().operations())
+                .filteredOn(operation -> allowsAnonymous(operation.node().path("security")))
+                .extracting(ContractCheck.Operation::id)
+                .containsExactlyInAnyOrderElementsOf(
+                        answeredToStrangers(TestTracker.shared().api()));
+    }
+
+    private static boolean allowsAnonymous(JsonNode security) {
+        return security.isArray()
+                && (security.isEmpty() || security.valueStream().anyMatch(JsonNode::isEmpty));
     }
 
     /** The operations that do not ask for a token first, whatever they say to the rest. */

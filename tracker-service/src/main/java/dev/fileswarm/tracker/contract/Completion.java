@@ -44,7 +44,13 @@ class Completion implements GlobalOpenApiCustomizer {
             "listSubscriptions",
             "listRollouts",
             "getRollout",
-            "listRolloutSubscribers");
+            "listRolloutSubscribers",
+            "getOverview",
+            "getReaders",
+            "getWriters",
+            "listArchives",
+            "listMirrorRecords",
+            "listTagMoves");
 
     /** Problems with requests that match no operation. */
     private static final EnumSet<ErrorCode> OUTSIDE_OPERATIONS =

@@ -24,12 +24,16 @@ import org.springframework.stereotype.Component;
 @NullMarked
 @Component
 class Constraints implements GlobalOpenApiCustomizer {
-    /** Rules by the name of a parameter or request field. A key {@code OWNER.NAME} overrides one for a tag or schema. */
+    /** Rules by the name of a parameter or request field. {@code OWNER.NAME} overrides one for an operation, tag or schema. */
     private static final Map<String, Consumer<Schema<?>>> RULES = Map.ofEntries(
             entry("name", ValueSchemas::peerName),
             entry("owner", ValueSchemas::peerName),
             entry("except", ValueSchemas::peerName),
             entry("to", ValueSchemas::peerName),
+            entry("writer", ValueSchemas::peerName),
+            entry("replaces", ValueSchemas::peerName),
+            entry("listSuccessions.name", ValueSchemas::peerName),
+            entry("replaceKey.name", ValueSchemas::peerName),
             entry("offers.name", ValueSchemas::fileName),
             entry("NewOffer.name", ValueSchemas::fileName),
             entry("artifacts.name", ValueSchemas::artifactName),
@@ -66,7 +70,11 @@ class Constraints implements GlobalOpenApiCustomizer {
         var schemas = contract.getComponents().getSchemas();
         schemas.forEach((name, schema) -> {
             if (name.endsWith("Request") || REQUEST_PARTS.contains(name)) constrainRequest(name, schema);
+            else anchorPatterns(schema);
         });
+        // Responses have this schema too, so it must stay open to new fields.
+        Schema<?> limit = Objects.requireNonNull(schemas.get("SuccessionLimit"));
+        ValueSchemas.artifactName(Objects.requireNonNull(limit.getProperties().get("name")));
         ValueSchemas.oneHolding(Objects.requireNonNull(schemas.get("Announcement")));
         ValueSchemas.proofWithKey(Objects.requireNonNull(schemas.get("RegisterRequest")));
         // The body of a heartbeat is optional.
@@ -79,7 +87,7 @@ class Constraints implements GlobalOpenApiCustomizer {
         request.setAdditionalProperties(false);
         List<String> required = Objects.requireNonNullElse(request.getRequired(), List.of());
         request.getProperties().forEach((name, property) -> {
-            constrain(owner, name, property);
+            constrain(List.of(owner), name, property);
             // The tracker reads null as an absent field.
             if (!required.contains(name) && property.getTypes() != null) allowNull(property);
         });
@@ -87,21 +95,32 @@ class Constraints implements GlobalOpenApiCustomizer {
 
     private static void constrainParameters(Operation operation) {
         if (operation.getParameters() == null) return;
+        List<String> owners =
+                List.of(operation.getOperationId(), operation.getTags().getFirst());
         for (Parameter parameter : operation.getParameters()) {
             // springdoc shares one schema among path variables of the same type.
             if (parameter.getIn().equals("path"))
                 parameter.setSchema(AnnotationsUtils.clone(parameter.getSchema(), true));
-            constrain(operation.getTags().getFirst(), parameter.getName(), parameter.getSchema());
+            constrain(owners, parameter.getName(), parameter.getSchema());
         }
     }
 
-    /** A pattern from an annotation takes precedence over a rule. */
-    private static void constrain(String owner, String name, Schema<?> schema) {
+    /** A pattern from an annotation takes precedence over a rule, and an earlier owner's rule over a later one's. */
+    private static void constrain(List<String> owners, String name, Schema<?> schema) {
         if (schema.getItems() != null) anchorPattern(schema.getItems());
 
-        Consumer<Schema<?>> rule = RULES.getOrDefault(owner + "." + name, RULES.get(name));
+        String key = owners.stream()
+                .map(owner -> owner + "." + name)
+                .filter(RULES::containsKey)
+                .findFirst()
+                .orElse(name);
+        Consumer<Schema<?>> rule = RULES.get(key);
         if (schema.getPattern() == null && rule != null) rule.accept(schema);
         else anchorPattern(schema);
+    }
+
+    private static void anchorPatterns(Schema<?> object) {
+        if (object.getProperties() != null) object.getProperties().values().forEach(Constraints::anchorPattern);
     }
 
     private static void anchorPattern(Schema<?> schema) {

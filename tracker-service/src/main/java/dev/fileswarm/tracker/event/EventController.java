@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
+import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -138,7 +139,7 @@ class EventController {
                                     "With `narrow-presence`, a tracker that has more than 100 streams sends presence events only for"
                                             + " machines that offer files. `ready` says whether it does.")
                     @RequestHeader(name = "Prefer", required = false)
-                    List<String> preferences,
+                    String preferences,
             Caller caller,
             CallerSession session,
             HttpServletRequest request,
@@ -158,7 +159,8 @@ class EventController {
         Optional<StreamMail> mail = wanted.contains(Topic.MESSAGES)
                 ? Optional.of(new StreamMail(inboxes, Membership.of(member), clock.instant()))
                 : Optional.empty();
-        boolean mayNarrow = preferences != null && preferences.contains(NARROW_PRESENCE);
+        boolean mayNarrow =
+                List.of(StringUtils.tokenizeToStringArray(preferences, ",")).contains(NARROW_PRESENCE);
         if (mayNarrow && streams.isCrowded()) wanted = Topic.narrowed(wanted);
         EventStream stream = new EventStream(member, session, wanted, watchlist, settings.queue());
         try {

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.contract;
 
+import dev.fileswarm.tracker.Api;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
@@ -82,13 +83,21 @@ final class BreakingChanges {
         wasByName.forEach((name, parameter) -> {
             JsonNode now = isByName.get(name);
             if (now == null) findings.add(where + " " + name + ": removed");
-            else compareSchema(where + " " + name, Direction.REQUEST, parameter.path("schema"), now.path("schema"));
+            else if (!isListAsText(parameter, now))
+                compareSchema(where + " " + name, Direction.REQUEST, parameter.path("schema"), now.path("schema"));
         });
         isByName.forEach((name, parameter) -> {
             if (!wasByName.containsKey(name) && parameter.path("required").asBoolean(false)) {
                 findings.add(where + " " + name + ": new and required");
             }
         });
+    }
+
+    /** A header's list is sent as comma-separated text, so a string without constraints accepts the same requests. */
+    private static boolean isListAsText(JsonNode was, JsonNode is) {
+        return was.path("in").asString().equals("header")
+                && was.path("schema").has("items")
+                && is.path("schema").equals(Api.JSON.createObjectNode().put("type", "string"));
     }
 
     private static Map<String, JsonNode> byName(JsonNode parameters) {

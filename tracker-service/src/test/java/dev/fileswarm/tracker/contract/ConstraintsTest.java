@@ -45,6 +45,10 @@ class ConstraintsTest {
         getPeer       | name    | -ann              | false
         getPeer       | name    | Server            | false
         getPeer       | name    | servers           | true
+        listSuccessions | name  | ann               | true
+        listSuccessions | name  | -ann              | false
+        disableWriter | writer  | ci-1              | true
+        disableWriter | writer  | -ci               | false
         getContent    | content | ROOT-9-n3         | true
         getContent    | content | ROOT-09           | false
         getContent    | content | ROOT-0            | false
@@ -81,7 +85,10 @@ class ConstraintsTest {
                 ? operation.path().replace("{" + name + "}", encoded).replaceAll("\\{\\w+}", "ann")
                 : operation.path() + "?" + name + "=" + encoded;
 
-        assertAgreement(valid, contract.violations(schema, Api.JSON.valueToTree(value)), ann.get(path));
+        assertAgreement(
+                valid,
+                contract.violations(schema, Api.JSON.valueToTree(value)),
+                ann.send(operation.method(), path, null));
     }
 
     @ParameterizedTest
@@ -129,6 +136,15 @@ class ConstraintsTest {
                                     contract.violations(parameter.path("schema"), parameter.path("example")))
                             .isEmpty());
         });
+    }
+
+    /** openapi-python-client leaves out an operation that has one. */
+    @Test
+    void no_header_is_an_array() {
+        assertThat(contract.operations().stream().flatMap(ConstraintsTest::parameters))
+                .filteredOn(parameter -> parameter.path("in").asString().equals("header"))
+                .isNotEmpty()
+                .noneMatch(header -> header.path("schema").has("items"));
     }
 
     /** Swagger UI fills in every example, so a second one would filter out what the user searches for. */
