@@ -38,7 +38,7 @@ CMD ["--bind", "0.0.0.0", "--data", "/data/tracker"]
 
 FROM base AS peer
 COPY --from=build /out/agent /opt/fileswarm
-EXPOSE 7000
+EXPOSE 7000/tcp 7000/udp
 HEALTHCHECK --interval=5s --timeout=4s --start-period=60s --retries=3 CMD ["/opt/fileswarm/health", "peer"]
 ENTRYPOINT ["/opt/fileswarm/bin/fileswarm"]
 CMD ["peer", "--port-range", "7000-7000"]

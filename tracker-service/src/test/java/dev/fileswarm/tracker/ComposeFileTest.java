@@ -109,6 +109,13 @@ class ComposeFileTest {
     }
 
     @Test
+    void the_agents_image_exposes_its_port_for_both_protocols() {
+        String port = matches("\"--port-range\", \"(\\d+)-", DOCKERFILE).getFirst();
+
+        assertThat(matches("\nEXPOSE (.+)", DOCKERFILE)).contains(port + "/tcp " + port + "/udp");
+    }
+
+    @Test
     void the_build_context_has_the_files_that_the_images_copy() {
         String ignored = text(".dockerignore");
         for (String source : matches("\nCOPY (?![-.])(\\S+) ", DOCKERFILE)) {
