@@ -110,6 +110,25 @@ tests:
           - { labels: '{alertname="FileswarmGatewayErrors"}', value: 1 }
           - { labels: '{alertname="FileswarmModelsUnavailable"}', value: 2 }
 
+  - name: a store that answers but takes no writes has an alert of its own
+    interval: 1m
+    input_series:
+      - { series: 'fileswarm_store_up{instance="no-majority"}', values: 1x3 }
+      - { series: 'fileswarm_store_writable{instance="no-majority"}', values: 0x3 }
+      - { series: 'fileswarm_store_up{instance="locked"}', values: 1x3 }
+      - { series: 'fileswarm_store_writable{instance="locked"}', values: NaN NaN NaN NaN }
+      - { series: 'fileswarm_store_up{instance="down"}', values: 0x3 }
+      - { series: 'fileswarm_store_writable{instance="down"}', values: NaN NaN NaN NaN }
+      - { series: 'fileswarm_store_up{instance="election"}', values: 1x3 }
+      - { series: 'fileswarm_store_writable{instance="election"}', values: 1 1 1 0 }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - { labels: '{alertname="FileswarmStoreNotWritable",instance="no-majority"}', value: 1 }
+          - { labels: '{alertname="FileswarmStoreNotWritable",instance="locked"}', value: 1 }
+          - { labels: '{alertname="FileswarmStoreDown",instance="down"}', value: 1 }
+
   - name: a backup is overdue by its own tracker's interval
     interval: 1m
     input_series:

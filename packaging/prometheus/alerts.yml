@@ -23,6 +23,14 @@ groups:
           severity: critical
         annotations:
           summary: 'The tracker at {{ $labels.instance }} gets no answer from its store.'
+      # NaN counts too: the write failed or hung for another reason than a lost majority.
+      - alert: FileswarmStoreNotWritable
+        expr: fileswarm_store_writable != 1 unless fileswarm_store_up == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The tracker at {{ $labels.instance }} cannot write to its store. Check the secondaries of the replica set.'
       - alert: FileswarmBackupOverdue
         expr: time() - fileswarm_backup_timestamp_seconds > fileswarm_backup_interval_seconds + 600
         for: 5m

@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.peer.Cluster;
 import dev.fileswarm.tracker.peer.HalfDoneRemovals;
 import dev.fileswarm.tracker.peer.Operators;
 import dev.fileswarm.tracker.peer.StandingInvitation;
+import dev.fileswarm.tracker.store.WriteProbe;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,6 +46,8 @@ final class TrackerProcess implements AutoCloseable {
         this.data = DataFolder.open(options.data());
         this.store = options.mongoUri() == null ? EmbeddedStore.openInProcess(data.store()) : null;
         try (StoreAccess access = store == null ? StoreAccess.to(options.mongoUri()) : StoreAccess.to(store)) {
+            // Creating the indexes would wait for half an hour.
+            if (!WriteProbe.isAcknowledged(access.database())) throw StartFailure.failed(WriteProbe.NO_MAJORITY);
             // First, because a restore brings the certificate and the token.
             new StoreGuard(options, data, access).check();
             this.certificate = options.isHttps() ? certificate(options, data) : null;

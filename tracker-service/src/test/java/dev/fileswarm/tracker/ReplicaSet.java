@@ -23,6 +23,20 @@ public final class ReplicaSet implements AutoCloseable {
     private static final int SIZE = 3;
 
     private final List<Member> members = new ArrayList<>();
+    private final int dataMembers;
+
+    public ReplicaSet() {
+        this(SIZE);
+    }
+
+    private ReplicaSet(int dataMembers) {
+        this.dataMembers = dataMembers;
+    }
+
+    /** A primary, a secondary, and a member that only votes. */
+    public static ReplicaSet withArbiter() {
+        return new ReplicaSet(SIZE - 1);
+    }
 
     /** Returns once one takes writes and the others follow it. */
     public void start(Path folder) throws IOException {
@@ -31,8 +45,9 @@ public final class ReplicaSet implements AutoCloseable {
             members.getLast().start();
         }
         List<Document> hosts = IntStream.range(0, SIZE)
-                .mapToObj(i ->
-                        new Document("_id", i).append("host", members.get(i).host()))
+                .mapToObj(i -> new Document("_id", i)
+                        .append("host", members.get(i).host())
+                        .append("arbiterOnly", i >= dataMembers))
                 .toList();
         members.getFirst().run(new Document("replSetInitiate", new Document("_id", NAME).append("members", hosts)));
         Await.until("the first member is elected", members.getFirst()::stepUp);
@@ -48,7 +63,7 @@ public final class ReplicaSet implements AutoCloseable {
     public void awaitWhole() {
         Await.until(
                 "one member takes writes and the others follow it",
-                () -> thatSay("isWritablePrimary").size() == 1 && secondaries().size() == SIZE - 1);
+                () -> thatSay("isWritablePrimary").size() == 1 && secondaries().size() == dataMembers - 1);
     }
 
     public Member primary() {

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.stereotype.Component;
 
 /** Builds the gauges that query the store. A scrape reads them in turn, so after one has failed the others do not wait. Thread-safe. */
@@ -23,11 +24,16 @@ public class StoreGauges {
 
     private volatile long resumeNanos = System.nanoTime();
 
-    StoreGauges(MeterRegistry registry, StoreClock time) {
+    StoreGauges(MeterRegistry registry, StoreClock time, MongoDatabaseFactory store) {
         Gauge.builder(
                         "fileswarm.store.up",
                         () -> Double.isNaN(read(() -> time.skew().toMillis())) ? 0 : 1)
                 .description("1 if the store answers this tracker in time")
+                .register(registry);
+        Gauge.builder(
+                        "fileswarm.store.writable",
+                        () -> read(() -> WriteProbe.isAcknowledgedQuickly(store.getMongoDatabase()) ? 1 : 0))
+                .description("1 if the store acknowledges writes in time")
                 .register(registry);
     }
 
