@@ -41,6 +41,7 @@ final class MongoPreflight implements ServerListener {
     private MongoPreflight(MongoUri uri) {
         MongoClientSettings.Builder builder = MongoClientSettings.builder();
         StoreTimeouts.applyTo(builder);
+        uri.applyTlsTo(builder);
         this.uri = uri;
         this.settings =
                 builder.applyConnectionString(new ConnectionString(uri.text())).build();
@@ -110,11 +111,13 @@ final class MongoPreflight implements ServerListener {
         if (hasCause(failure, UnknownHostException.class)) return "has an unknown host name";
         String reason = StartFailures.firstLine(NestedExceptionUtils.getMostSpecificCause(failure));
         if (hasCause(failure, CertificateException.class))
-            return "has a TLS certificate that Java does not accept (" + reason + ")";
+            return "has a TLS certificate that Java does not accept (" + reason
+                    + "; tlsCAFile=FILE names a private authority)";
         if (failure instanceof MongoSocketOpenException || failure instanceof MongoSocketReadTimeoutException)
             return "is unreachable (" + reason + ")";
         return settings.getSslSettings().isEnabled()
-                ? "failed the TLS handshake (remove tls=true if the server does not use TLS)"
+                ? "failed the TLS handshake (remove tls=true if the server does not use TLS,"
+                        + " or check tlsCertificateKeyFile if it requires a client certificate)"
                 : "closed the connection (add tls=true if the server requires TLS)";
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCredential;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * The connection string of an external MongoDB. It may contain a password, so no message repeats it.
  *
  * @param source the option or environment variable that supplied it
+ * @param tls replaces Java's default context
  */
 @NullMarked
-record MongoUri(String text, String source) {
+record MongoUri(String text, String source, Optional<SSLContext> tls) {
     static final String OPTION = "--mongodb";
     static final String FILE_OPTION = "--mongodb-file";
     static final String VARIABLE = "FILESWARM_MONGODB_URI";
@@ -28,15 +31,21 @@ record MongoUri(String text, String source) {
     static Optional<MongoUri> resolve(@Nullable String option, @Nullable Path file, Map<String, String> environment) {
         if (option != null && file != null)
             throw StartFailure.wrong(OPTION + " and " + FILE_OPTION + " cannot be used together");
-        if (option != null) return Optional.of(parse(option, OPTION));
-        if (file != null) return Optional.of(parse(read(file), FILE_OPTION));
+        if (option != null) return Optional.of(parse(option, OPTION, environment));
+        if (file != null) return Optional.of(parse(read(file), FILE_OPTION, environment));
         String variable = environment.getOrDefault(VARIABLE, "").strip();
-        return variable.isEmpty() ? Optional.empty() : Optional.of(parse(variable, VARIABLE));
+        return variable.isEmpty() ? Optional.empty() : Optional.of(parse(variable, VARIABLE, environment));
     }
 
     /** Returns the database that the URI names, or the default. Adding that to the URI would change its authSource. */
     String database() {
         return Objects.requireNonNullElse(new ConnectionString(text).getDatabase(), Options.DATABASE);
+    }
+
+    /** Every client needs this besides the text. */
+    void applyTlsTo(MongoClientSettings.Builder settings) {
+        tls.ifPresent(
+                context -> settings.applyToSslSettings(ssl -> ssl.enabled(true).context(context)));
     }
 
     /** Whether other accounts on this machine can read a password in the process list. */
@@ -59,8 +68,10 @@ record MongoUri(String text, String source) {
     }
 
     /** The driver quotes the part that it rejects, so the reason comes from a copy with placeholder credentials. */
-    private static MongoUri parse(String text, String source) {
-        if (syntaxError(text).isEmpty()) return new MongoUri(text, source);
+    private static MongoUri parse(String given, String source, Map<String, String> environment) {
+        MongoTls tls = new MongoTls(given);
+        String text = tls.driverUri();
+        if (syntaxError(text).isEmpty()) return new MongoUri(text, source, tls.context(environment));
         String reason = syntaxError(text.replaceFirst("(?s)://.*@", "://USER:PASSWORD@"))
                 .orElse("percent-encode the characters : / ? # [ ] @ % in the user name and password");
         throw StartFailure.wrong("invalid MongoDB URI in " + source + ": " + reason

@@ -16,22 +16,24 @@ import org.jspecify.annotations.NullMarked;
 record StoreAccess(MongoClient client, MongoDatabase database, boolean isEmbedded) implements AutoCloseable {
     static StoreAccess to(MongoUri uri) {
         MongoPreflight.check(uri);
-        MongoClient client = MongoClients.create(settings(uri.text()));
+        MongoClientSettings.Builder settings = settings(uri.text());
+        uri.applyTlsTo(settings);
+        MongoClient client = MongoClients.create(settings.build());
         return new StoreAccess(client, client.getDatabase(uri.database()), false);
     }
 
     static StoreAccess to(EmbeddedStore store) {
         MongoClient client = store.newClient(
-                settings(store.connectionString()),
+                settings(store.connectionString()).build(),
                 MongoDriverInformation.builder().build());
         return new StoreAccess(client, client.getDatabase(Options.DATABASE), true);
     }
 
-    private static MongoClientSettings settings(String uri) {
+    private static MongoClientSettings.Builder settings(String uri) {
         MongoClientSettings.Builder settings = MongoClientSettings.builder();
         StoreTimeouts.applyTo(settings);
         Durability.applyTo(settings.applyConnectionString(new ConnectionString(uri)));
-        return settings.build();
+        return settings;
     }
 
     /** Names the store in a message. */

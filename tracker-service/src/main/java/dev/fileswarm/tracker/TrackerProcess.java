@@ -23,7 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.mongodb.autoconfigure.MongoClientSettingsBuilderCustomizer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -101,9 +103,7 @@ final class TrackerProcess implements AutoCloseable {
         // The order matters at the end: the store closes after everything that uses it.
         application.setRegisterShutdownHook(false);
         application.setLogStartupInfo(false);
-        if (store != null)
-            application.addInitializers(
-                    starting -> starting.getBeanFactory().registerSingleton("embeddedStore", store));
+        application.addInitializers(starting -> registerStore(starting.getBeanFactory()));
         // Before the ports open, because a waiting agent joins at once.
         application.addInitializers(starting -> ((GenericApplicationContext) starting)
                 .registerBean("admitSecrets", SmartInitializingSingleton.class, () -> () -> admitSecrets(starting)));
@@ -130,6 +130,11 @@ final class TrackerProcess implements AutoCloseable {
                 started.getBean(AgentArchives.class).isAvailable());
         ready.publishAddress(started.getBean(JoinLinks.class), data);
         return ready;
+    }
+
+    private void registerStore(SingletonBeanRegistry beans) {
+        if (store != null) beans.registerSingleton("embeddedStore", store);
+        else beans.registerSingleton("storeTls", (MongoClientSettingsBuilderCustomizer) options.mongoUri()::applyTlsTo);
     }
 
     private void admitSecrets(ConfigurableApplicationContext beans) {

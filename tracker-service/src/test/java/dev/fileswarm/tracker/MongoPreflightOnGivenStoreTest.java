@@ -8,6 +8,7 @@ import com.mongodb.client.MongoClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class MongoPreflightOnGivenStoreTest {
     }
 
     @Test
-    void a_server_that_requires_tls_and_its_untrusted_certificate_are_reported() throws IOException {
+    void a_server_that_requires_tls_is_reported_until_its_certificate_is_trusted() throws IOException {
         SelfSignedCertificate certificate = SelfSignedCertificate.make();
         Path pem = Files.writeString(
                 folder.resolve("server.pem"), certificate.certificatePem() + certificate.privateKeyPem());
@@ -71,6 +72,15 @@ class MongoPreflightOnGivenStoreTest {
                 "--tlsAllowConnectionsWithoutCertificates")) {
             assertThat(failure(server.host(), "")).contains("add tls=true");
             assertThat(failure(server.host(), "?tls=true")).contains("TLS certificate that Java does not accept");
+
+            String trusting = "mongodb://" + server.host() + "/?tls=true&serverSelectionTimeoutMS=20000";
+            StoreAccess.to(MongoUri.resolve(trusting, null, Map.of("SSL_CERT_FILE", pem.toString()))
+                            .orElseThrow())
+                    .close();
+            String withCertificate = trusting + "&tlsCAFile=" + pem + "&tlsCertificateKeyFile=" + pem;
+            try (var tracker = InProcessTracker.start(folder.resolve("tracker"), "--mongodb", withCertificate)) {
+                TestPeer.registered(tracker.api(), "ben");
+            }
         }
     }
 
@@ -84,7 +94,9 @@ class MongoPreflightOnGivenStoreTest {
         String text = "mongodb://" + authority + "/" + rest + (rest.contains("?") ? "&" : "?")
                 + "serverSelectionTimeoutMS=" + timeoutMillis;
         StartFailure failure = catchThrowableOfType(
-                StartFailure.class, () -> MongoPreflight.check(new MongoUri(text, MongoUri.VARIABLE)));
+                StartFailure.class,
+                () -> MongoPreflight.check(MongoUri.resolve(null, null, Map.of(MongoUri.VARIABLE, text))
+                        .orElseThrow()));
         assertThat(failure.exitStatus()).isEqualTo(StartFailure.FAILED);
         assertThat(failure.getMessage())
                 .contains(MongoUri.VARIABLE)

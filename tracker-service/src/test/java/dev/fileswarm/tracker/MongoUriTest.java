@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,19 +48,20 @@ class MongoUriTest {
 
     @Test
     void only_a_password_on_the_command_line_is_exposed() {
-        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.OPTION).exposesPassword())
+        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.OPTION, Optional.empty()).exposesPassword())
                 .isTrue();
-        assertThat(new MongoUri("mongodb://db", MongoUri.OPTION).exposesPassword())
+        assertThat(new MongoUri("mongodb://db", MongoUri.OPTION, Optional.empty()).exposesPassword())
                 .isFalse();
-        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.VARIABLE).exposesPassword())
+        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.VARIABLE, Optional.empty()).exposesPassword())
                 .isFalse();
     }
 
     @Test
     void the_database_defaults_to_fileswarm() {
-        assertThat(new MongoUri("mongodb://a,b/?replicaSet=r", MongoUri.OPTION).database())
+        assertThat(new MongoUri("mongodb://a,b/?replicaSet=r", MongoUri.OPTION, Optional.empty()).database())
                 .isEqualTo("fileswarm");
-        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.OPTION).database()).isEqualTo("files");
+        assertThat(new MongoUri(WITH_PASSWORD, MongoUri.OPTION, Optional.empty()).database())
+                .isEqualTo("files");
     }
 
     @ParameterizedTest
@@ -74,6 +76,42 @@ class MongoUriTest {
         assertThatThrownBy(() -> MongoUri.resolve(uri, null, Map.of()))
                 .hasMessageContaining(reason)
                 .hasMessageNotContaining("s3cret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tlsCAFile=PEM, '', true",
+        "w=1;TLSCAFILE=PEM&appName=a, w=1&appName=a, true",
+        "tls=false&tlsCAFile=missing, tls=false, false",
+        "w=1, w=1, false"
+    })
+    void a_ca_file_implies_tls_and_is_kept_from_the_driver(String query, String rest, boolean hasTls)
+            throws IOException {
+        Path pem = Files.writeString(
+                folder.resolve("our ca.pem"), SelfSignedCertificate.make().certificatePem());
+
+        MongoUri uri = withQuery(query.replace("PEM", pem.toUri().getRawPath()));
+
+        assertThat(uri.text()).isEqualTo("mongodb://db/?" + rest);
+        assertThat(uri.tls().isPresent()).isEqualTo(hasTls);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tls=true, cannot read SSL_CERT_FILE missing: no such file",
+        "tlsCAFile=pom.xml, cannot use tlsCAFile pom.xml as a PEM file",
+        "tlsCertificateKeyFile=missing, cannot read tlsCertificateKeyFile missing",
+        "tlsCertificateKeyFilePassword=100%, write % as %25"
+    })
+    void an_unusable_tls_setting_is_named(String query, String message) {
+        assertThatThrownBy(() -> withQuery(query))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContaining(message);
+    }
+
+    private static MongoUri withQuery(String query) {
+        return MongoUri.resolve("mongodb://db/?" + query, null, Map.of("SSL_CERT_FILE", "missing"))
+                .orElseThrow();
     }
 
     @Test
