@@ -157,9 +157,9 @@ agent_role() {
     echo "$role"
 }
 
-# locate_home ARGUMENT...: sets $home to the folder that the arguments select.
+# locate_home ARGUMENT...: sets $home to the folder that the arguments select, as Home.java does.
 locate_home() {
-    home=${FILESWARM_HOME:-${HOME:-}/.fileswarm}
+    home=${FILESWARM_HOME:-}
     identity='' previous=''
     for argument; do
         case $previous in --home) home=$argument ;; --as) identity=/as/$argument ;; esac
@@ -170,7 +170,18 @@ locate_home() {
         esac
         previous=$argument
     done
-    home=$home$identity
+    case $home in
+        '') home=$(account_home)/.fileswarm ;;
+        \~ | \~/*) [ -e "$home" ] || home=$(account_home)${home#?} ;;
+    esac
+    [ -z "$identity" ] || home=$home$(printf %s "$identity" | LC_ALL=C tr '[:upper:]' '[:lower:]')
+}
+
+# Prints Java's user.home: the folder in the account's entry, or $HOME if that is missing or "/". macOS has no getent.
+account_home() {
+    entry=$({ getent passwd "$(id -u)" || id -P; } 2>/dev/null) || entry=
+    entry=${entry%:*}
+    case ${entry##*:} in ??*) printf %s "${entry##*:}" ;; *) printf %s "${HOME:-}" ;; esac
 }
 
 is_agent_running() (

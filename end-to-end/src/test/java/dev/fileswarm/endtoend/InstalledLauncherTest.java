@@ -100,6 +100,23 @@ class InstalledLauncherTest {
         assertThat(javaArguments(arguments.split("\\|"))).contains("@" + top.resolve("lib/jvm/" + profile + ".args"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"list, .fileswarm", "--as|Bob|list, .fileswarm/as/bob", "--home=~/other|list, other"})
+    void the_home_is_below_the_accounts_folder_as_in_the_program(String arguments, String folder) throws Exception {
+        assertThat(javaArguments(arguments.split("\\|")))
+                .contains("-Dfileswarm.nativeFolder=" + Path.of(System.getProperty("user.home"), folder));
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @ValueSource(strings = {"exit 2", "echo app:x:1000:0::/:/bin/sh"})
+    void an_account_without_a_folder_falls_back_on_the_variable(String getent) throws Exception {
+        script(home.resolve("tools/getent"), getent);
+        environment.put("PATH", home.resolve("tools") + ":/usr/bin:/bin");
+
+        assertThat(javaArguments("list")).contains("-Dfileswarm.nativeFolder=" + home.resolve(".fileswarm"));
+    }
+
     @Test
     void java_gets_the_users_variables_and_a_record_of_what_differs() throws Exception {
         script(top.resolve("runtime/bin/java"), "env; umask\n");
