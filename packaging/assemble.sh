@@ -166,3 +166,11 @@ normalize() {
     chmod -R u+w,go-w,a+rX "$1"
     TZ=UTC0 find "$1" -exec touch -t "$file_time" {} +
 }
+
+# tar_as_root ARGUMENT...: runs GNU or BSD tar so that it records root as the owner, and none of this machine's file attributes.
+tar_as_root() {
+    case $(tar --version) in
+        bsdtar*) COPYFILE_DISABLE=1 tar --uid 0 --gid 0 --numeric-owner --no-xattrs --no-acls --no-fflags "$@" ;;
+        *) tar --owner=0 --group=0 --numeric-owner "$@" ;;
+    esac
+}
