@@ -16902,6 +16902,9 @@ components:
           type: integer
           format: int64
           description: The round-trip time of one command.
+        writable:
+          type: boolean
+          description: False if writes do not reach a majority of the replica set.
       required:
       - clockSkewMillis
       - healthy

@@ -84,6 +84,9 @@ function AvailableStat({ overview, artifacts }) {
 
 /** @param {{store: StoreStatus}} props */
 function StoreStat({ store }) {
+  if (store.writable === false) {
+    return html`<${Stat} label="Store" value="Not writable" tone="danger" hint="check the replica set's secondaries" />`;
+  }
   if (store.healthy) {
     return html`<${Stat} label="Store" value="Healthy" tone="success" hint="responds in ${Math.max(1, store.latencyMillis)} ms" />`;
   }

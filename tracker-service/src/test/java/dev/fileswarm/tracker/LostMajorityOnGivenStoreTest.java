@@ -34,6 +34,8 @@ class LostMajorityOnGivenStoreTest {
                 assertThat(management.get(READINESS).is(503).at("/components/store/details/reason"))
                         .contains("majority");
                 assertThat(scrape(management)).contains("fileswarm_store_writable 0.0");
+                assertThat(tracker.api().get("/api/v1/overview").is(200).at("/store/writable"))
+                        .isEqualTo("false");
                 assertThatThrownBy(() ->
                                 InProcessTracker.start(folder.resolve("second"), "--mongodb", uri + "&wtimeoutMS=100"))
                         .isInstanceOf(StartFailure.class)

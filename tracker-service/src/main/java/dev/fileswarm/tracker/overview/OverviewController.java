@@ -8,11 +8,13 @@ import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.store.StoreClock;
+import dev.fileswarm.tracker.store.WriteProbe;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -26,6 +28,7 @@ class OverviewController {
 
     private final Blocks blocks;
     private final StoreClock storeClock;
+    private final MongoDatabaseFactory store;
     private final ThrottledScan<Members> members;
     private final ThrottledScan<OfferTotals.Totals> offers;
 
@@ -37,9 +40,11 @@ class OverviewController {
         }
     }
 
-    OverviewController(Peers peers, OfferTotals offerTotals, Blocks blocks, StoreClock storeClock) {
+    OverviewController(
+            Peers peers, OfferTotals offerTotals, Blocks blocks, StoreClock storeClock, MongoDatabaseFactory store) {
         this.blocks = blocks;
         this.storeClock = storeClock;
+        this.store = store;
         this.members = new ThrottledScan<>(() -> Members.read(peers), System::nanoTime);
         this.offers = new ThrottledScan<>(() -> offerTotals.scan(MAX_COUNTED_OFFERS), System::nanoTime);
     }
@@ -70,6 +75,7 @@ class OverviewController {
         long startNanos = System.nanoTime();
         Duration skew = storeClock.skew();
         Duration latency = Duration.ofNanos(System.nanoTime() - startNanos);
-        return new OverviewView.Store(storeClock.isSmall(skew), latency.toMillis(), skew.toMillis());
+        boolean isWritable = WriteProbe.isAcknowledgedQuickly(store.getMongoDatabase());
+        return new OverviewView.Store(storeClock.isSmall(skew), latency.toMillis(), skew.toMillis(), isWritable);
     }
 }

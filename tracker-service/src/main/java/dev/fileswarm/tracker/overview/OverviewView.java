@@ -36,5 +36,8 @@ record OverviewView(
             long latencyMillis,
 
             @Schema(requiredMode = REQUIRED, description = "How far the store's clock is ahead.")
-            long clockSkewMillis) {}
+            long clockSkewMillis,
+
+            @Schema(description = "False if writes do not reach a majority of the replica set.")
+            boolean writable) {}
 }

@@ -32,7 +32,7 @@ public final class WriteProbe {
         }
     }
 
-    static boolean isAcknowledgedQuickly(MongoDatabase store) {
+    public static boolean isAcknowledgedQuickly(MongoDatabase store) {
         return isAcknowledged(
                 store.withWriteConcern(store.getWriteConcern().withWTimeout(QUICK_SECONDS, TimeUnit.SECONDS)));
     }
