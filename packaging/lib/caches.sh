@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154 # launch.sh lists the variables that the launcher sets
-# Finds and creates the JVM's start-up (AOT) caches: agent.aot, daemon.aot and tracker.aot.
+# Finds and creates the JVM's start-up (AOT) caches: agent.aot, daemon.aot, warm.aot and tracker.aot.
 #
 # A package with a runtime brings its caches in lib/cache. Other installations train theirs into the user's cache folder,
 # in a subfolder for the runtime, the processor architecture and the installation. A cache has the modification time of
@@ -69,7 +69,7 @@ train_in_background() {
 }
 
 has_all_caches() {
-    find_cache agent "$agent_jar" && find_cache daemon "$agent_jar" &&
+    find_cache agent "$agent_jar" && find_cache daemon "$agent_jar" && find_cache warm "$agent_jar" &&
         { [ ! -f "$tracker_jar" ] || find_cache tracker "$tracker_jar"; }
 }
 

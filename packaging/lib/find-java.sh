@@ -3,7 +3,11 @@
 
 # is_java_25 FOLDER TOOL: reads the release file, which is faster than asking a JVM.
 is_java_25() {
-    [ -x "$1/bin/$2" ] && grep -qs '^JAVA_VERSION="25[".]' "$1/release"
+    [ -x "$1/bin/$2" ] && [ -r "$1/release" ] || return 1
+    while read -r release_line || [ -n "$release_line" ]; do
+        case $release_line in 'JAVA_VERSION="25"'* | 'JAVA_VERSION="25.'*) return 0 ;; JAVA_VERSION=*) break ;; esac
+    done <"$1/release"
+    return 1
 }
 
 # home_on_path TOOL: prints the folder of the Java whose TOOL is on the PATH.

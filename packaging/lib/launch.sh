@@ -22,16 +22,21 @@ launch() {
     case $* in "help tracker" | "help store") set -- "$2" --help ;; esac
     case ${1:-} in
         tracker | store) launch_tracker "$@" ;;
-        *) if is_attach "$@"; then launch_attach "$@"; else launch_agent "$@"; fi ;;
+        --declined-by-agent) shift && locate_home "$@" && launch_agent "$@" ;; # from WarmMain.java
     esac
+    find_command "$@"
+    if [ "$command_word" = attach ]; then launch_attach "$@"; fi
+    locate_home "$@"
+    if may_run_warm; then launch_warm "$@"; else launch_agent "$@"; fi
 }
 
-# is_attach ARGUMENT...: whether the command is "attach". Global options may precede it.
-is_attach() {
+# find_command ARGUMENT...: sets $command_word. Global options may precede it.
+find_command() {
+    command_word=
     case ${1:-} in
-        --home | --as | --tracker) [ $# -gt 2 ] && shift 2 && is_attach "$@" ;;
-        -*) shift && is_attach "$@" ;;
-        *) [ "${1:-}" = attach ] ;;
+        --home | --as | --tracker) if [ $# -gt 2 ]; then shift 2 && find_command "$@"; fi ;;
+        -*) shift && find_command "$@" ;;
+        *) command_word=${1:-} ;;
     esac
 }
 
@@ -48,10 +53,32 @@ launch_attach() {
     exec_java attach '' -jar "$agent_jar" "$@"
 }
 
-launch_agent() {
-    called=$0 # for hints that repeat the command
+# Whether to offer the command to a running agent. Request.java has the same commands, and decides.
+may_run_warm() {
+    case $command_word in
+        list | push | rollback | rollout | search | status | tag | versions | who) ;;
+        *) return 1 ;;
+    esac
+    case $user_options in *[!\ ]*) return 1 ;; esac
+    [ -z "${FILESWARM_NO_WARM:-}${FILESWARM_SERVICE:-}${FILESWARM_WRITER_KEY+set}${FILESWARM_JOIN_LINK+set}" ] || return 1
+    # shellcheck disable=SC3067 # every shell on Linux has -O, and other systems have no such socket
+    [ -S "$home/agent.sock" ] && [ -O "$home/agent.sock" ]
+}
+
+launch_warm() {
+    find_called
+    select_cache warm "$agent_jar" "$@"
+    exec_java warm '' "-Dfileswarm.called=$called" -cp "$agent_jar" dev.fileswarm.agent.cli.WarmMain "$home/agent.sock" "$0" "$@"
+}
+
+# Sets $called, for hints that repeat the command.
+find_called() {
+    called=$0
     [ "$(command -v fileswarm)" != "$0" ] || called=fileswarm
-    locate_home "$@"
+}
+
+launch_agent() {
+    find_called
     role=$(agent_role "$@")
     if [ "$role" = daemon ]; then select_cache daemon "$agent_jar" "$@"; else select_cache agent "$agent_jar" "$@"; fi
     check_cache client "$agent_jar" # both of the agent's profiles have the same heap
@@ -121,7 +148,7 @@ prepare_environment() {
     # shellcheck disable=SC3045 # POSIX since 2024, and in every shell long before
     export FILESWARM_USER_OPEN_FILES="${FILESWARM_USER_OPEN_FILES-$(ulimit -Sn)}"
     # Java handles non-ASCII arguments and file names only in a UTF-8 locale. The locale that ssh forwards may not exist here.
-    [ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8
+    [ "${LC_ALL:-}" = C.UTF-8 ] || [ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8
 }
 
 # Prints the options that make transfers faster on this machine.

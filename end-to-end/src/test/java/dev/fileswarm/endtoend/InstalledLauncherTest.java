@@ -50,7 +50,7 @@ class InstalledLauncherTest {
         installJava(top.resolve("runtime"));
         script(top.resolve("lib/train"), """
                 echo trained >>"$HOME/trainings"
-                touch -r "$2" "$4/agent.aot" "$4/daemon.aot"
+                touch -r "$2" "$4/agent.aot" "$4/daemon.aot" "$4/warm.aot"
                 touch -r "$3" "$4/tracker.aot"
                 """);
         launcher = top.resolve("bin/fileswarm");

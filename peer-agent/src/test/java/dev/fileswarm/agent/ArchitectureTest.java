@@ -36,7 +36,7 @@ class ArchitectureTest {
 
     /** The same order within {@code cli}, whose root package comes last. */
     private static final List<String> CLI_LAYERS =
-            List.of("shell", "demo", "process", "values", "output", "home", "access", "failure", "command", "");
+            List.of("shell", "demo", "process", "values", "output", "home", "access", "warm", "failure", "command", "");
 
     /** Compares files' times with now, which is no input of hashing but a guard around it. */
     private static final String WAITS_FOR_FILE_TIMES = ROOT + ".content.hash.ChangeGuard";
@@ -175,6 +175,7 @@ class ArchitectureTest {
                         ROOT + ".peer.transport.tcp..",
                         ROOT + ".peer.transport.udp..",
                         ROOT + ".app.localapi..",
+                        ROOT + ".cli.warm..",
                         ROOT + ".fleet.attach..")
                 .and()
                 .doNotHaveFullyQualifiedName(ROOT + ".tracker.TrackerProxy$DirectSockets")

@@ -6,12 +6,27 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 
 /** The {@code fileswarm} program, as its commands see it. */
 @NullMarked
-final class Fileswarm implements Program {
+record Fileswarm(String calledAs, boolean isInAgent, Consumer<String> checkpoints) implements Program {
+    Fileswarm() {
+        this(System.getProperty("fileswarm.called", "fileswarm"), /* isInAgent= */ false, _ -> {});
+    }
+
+    @Override
+    public Program inAgent(String clientCalledAs, Consumer<String> clientCheckpoints) {
+        return new Fileswarm(clientCalledAs, /* isInAgent= */ true, clientCheckpoints);
+    }
+
+    @Override
+    public void checkpoint(String remainder) {
+        checkpoints.accept(remainder);
+    }
+
     @Override
     public Set<String> commands() {
         return Commands.ALL.names();

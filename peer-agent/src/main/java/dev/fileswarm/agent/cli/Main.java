@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli;
 
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -7,6 +8,7 @@ import dev.fileswarm.agent.cli.command.account.JoinThen;
 import dev.fileswarm.agent.cli.command.help.HelpJson;
 import dev.fileswarm.agent.cli.command.help.HelpText;
 import dev.fileswarm.agent.cli.command.help.Overview;
+import dev.fileswarm.agent.cli.command.rollout.RemainingWait;
 import dev.fileswarm.agent.cli.command.service.SystemAccount;
 import dev.fileswarm.agent.cli.failure.ErrorPrinter;
 import dev.fileswarm.agent.cli.output.JsonLine;
@@ -20,6 +22,7 @@ import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.Arguments;
+import dev.fileswarm.agent.cli.warm.LostAgentException;
 import dev.fileswarm.agent.fleet.serving.OrphanReaper;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -180,6 +183,23 @@ public final class Main extends GlobalOptions implements Runnable {
                         : asFailure.handleExecutionException(failure, command, result));
         ErrorPrinter errors = new ErrorPrinter(surroundings, commandLine.getCommand(), arguments);
         return written(surroundings, commandLine.execute(words), errors);
+    }
+
+    /** Runs what remains of a warm command whose agent has exited, or reports that it cannot continue. */
+    static int resume(Surroundings surroundings, List<String> arguments, LostAgentException lost) {
+        CommandLine commandLine = commandLine(surroundings, arguments);
+        ErrorPrinter errors = new ErrorPrinter(surroundings, commandLine.getCommand(), arguments);
+        commandLine.setExecutionStrategy(_ -> {
+            try {
+                RemainingWait rest = new RemainingWait(
+                        lost.checkpoint().orElseThrow(() -> new AgentEndedException("the agent exited", lost)));
+                rest.attach(new Invocation(surroundings, commandLine.getCommand()));
+                return rest.call();
+            } catch (Exception e) {
+                return errors.failure(e);
+            }
+        });
+        return written(surroundings, commandLine.execute(arguments.toArray(String[]::new)), errors);
     }
 
     /** An answer that did not get out is no success, whatever the command did. */

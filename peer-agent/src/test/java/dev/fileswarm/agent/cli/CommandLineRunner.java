@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Program;
@@ -15,12 +16,16 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Runs commands in this process, each with a home below a test's folder. */
+/**
+ * Runs commands in this process, each with a home below a test's folder. Like the launcher, it hands them to a running agent, unless
+ * {@code -Dcommands.cold} is set.
+ */
 public final class CommandLineRunner {
     public static final Program PROGRAM = new Fileswarm();
 
@@ -98,7 +103,7 @@ public final class CommandLineRunner {
     public Ran run(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int status = Main.run(surroundings(out, err), List.of(arguments));
+        int status = execute(surroundings(out, err), List.of(arguments));
         return new Ran(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
@@ -109,9 +114,19 @@ public final class CommandLineRunner {
         try (PrintStream full = new ProcessOutput(new FileOutputStream(FULL.toFile()), FULL)) {
             Surroundings there = surroundings();
             PrintStream errors = new PrintStream(err, true, StandardCharsets.UTF_8);
-            int status = Main.run(there.with(full, errors, there.answers()), List.of(arguments));
+            int status = execute(there.with(full, errors, there.answers()), List.of(arguments));
             return new Ran(status, "", err.toString(StandardCharsets.UTF_8));
         }
+    }
+
+    private int execute(Surroundings surroundings, List<String> arguments) {
+        Path socket = new Home(home(), null).commandSocket();
+        boolean namesHome = environment.containsKey("FILESWARM_HOME")
+                || arguments.stream().anyMatch(word -> word.matches("--(home|as)(=.*)?"));
+        if (Boolean.getBoolean("commands.cold") || namesHome || !Files.exists(socket))
+            return Main.run(surroundings, arguments);
+        return WarmMain.run(socket, Duration.ofSeconds(10), surroundings, arguments)
+                .orElseGet(() -> Main.run(surroundings, arguments));
     }
 
     /** Surroundings whose output nobody reads. */

@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class AgentEndedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    AgentEndedException(String message, Exception cause) {
+    public AgentEndedException(String message, Exception cause) {
         super(message, cause);
     }
 }

@@ -79,6 +79,7 @@ public final class BackgroundAgent {
             Optional<AgentService> running = running(invocation.home());
             if (running.isPresent()) return running.get();
             SharedHome.refuse(invocation.home());
+            invocation.requireOwnProcess();
             if (invocation.isJob()) throw new InterruptedException(); // only a signal ends the agent of a job
             String name = invocation.config().name().orElseThrow(() -> noName(invocation));
             SignedOut.refuse(invocation);

@@ -66,6 +66,7 @@ public final class FetchingAgent {
         int ended = 0;
         while (true) {
             Optional<AgentService> running = BackgroundAgent.running(invocation.home());
+            if (running.isEmpty()) invocation.requireOwnProcess();
             try {
                 if (running.isPresent()) return call.make(running.get());
                 return needsOtherProcess ? inBackgroundAgent(call) : inOwnAgent(call);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.AdviceRenderer;
@@ -96,6 +97,11 @@ public final class Invocation implements AutoCloseable {
     public Member member() {
         if (member == null) member = new Member(this);
         return member;
+    }
+
+    /** Precedes an agent's start. Within an agent's process, even a look at the home's lock would release it. */
+    void requireOwnProcess() throws AgentEndedException {
+        if (surroundings.program().isInAgent()) throw new AgentEndedException("the agent is exiting", null);
     }
 
     public boolean hasStartedAgent() {

@@ -131,6 +131,11 @@ public record Home(Path folder, Path shared) {
         return folder.resolve(LocalApiAddress.FILE_NAME);
     }
 
+    /** Where the running agent accepts warm commands. */
+    public Path commandSocket() {
+        return folder.resolve("agent.sock");
+    }
+
     /** What an agent in the background has to say. */
     public Path agentLog() {
         return logFolder().resolve("agent.log");

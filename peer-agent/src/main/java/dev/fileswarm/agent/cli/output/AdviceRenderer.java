@@ -31,7 +31,7 @@ public record AdviceRenderer(Surroundings surroundings, GlobalOptions options) {
 
     private String prefix(Advice.Command command) {
         if (command.audience() != Advice.Audience.READER) return command.prefix();
-        String program = ShellWord.of(System.getProperty("fileswarm.called", "fileswarm")) + " "; // set by the launcher
+        String program = ShellWord.of(surroundings.program().calledAs()) + " ";
         String full = program + home() + identity(command) + tracker();
         if (full.equals(command.prefix())) return full; // without loading the list of commands
         String name = command.name();

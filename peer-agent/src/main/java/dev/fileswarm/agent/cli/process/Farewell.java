@@ -8,6 +8,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /**
  * Ctrl-C ends the process, whatever its threads do. What others wait for is interrupted first and gets a moment, so that the
@@ -17,16 +19,33 @@ public final class Farewell {
     private static final long LIMIT_SECONDS = 5;
     private static final CountDownLatch OVER = new CountDownLatch(1);
 
-    private static volatile Farewell current;
+    private static final Scope PROCESS = new Scope();
+    private static final ScopedValue<Scope> SCOPE = ScopedValue.newInstance();
 
     private final Thread worker;
     private final Duration extraTime;
     private volatile boolean isTaken;
 
-    private Farewell(Runnable work, Duration extraTime) {
+    /** What one Ctrl-C applies to: the process, or a command that runs in the agent for another process. */
+    public static final class Scope {
+        private volatile Farewell current;
+
+        /** Runs a command in this scope, and returns its exit status. */
+        public int run(IntSupplier command) {
+            return ScopedValue.where(SCOPE, this).call(command::getAsInt);
+        }
+
+        /** Interrupts the work that gets a moment to end, and returns whether there is any. */
+        public boolean interrupt() {
+            Farewell farewell = current;
+            if (farewell != null) farewell.interrupt();
+            return farewell != null;
+        }
+    }
+
+    private Farewell(Thread worker, Duration extraTime) {
         this.extraTime = extraTime;
-        // On a virtual thread, because interrupting one ends its waiting for a socket too.
-        worker = Thread.ofVirtual().name("command").unstarted(work);
+        this.worker = worker;
     }
 
     /** Does the work, unless the process or the calling thread is interrupted. */
@@ -38,13 +57,15 @@ public final class Farewell {
     public static <T> T before(Callable<T> work, Duration extraTime)
             throws IOException, AgentException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(work);
-        Farewell farewell = new Farewell(task, extraTime);
-        current = farewell;
+        // On a virtual thread, because interrupting one ends its waiting for a socket too.
+        Farewell farewell = new Farewell(Thread.ofVirtual().name("command").unstarted(task), extraTime);
+        Scope scope = SCOPE.orElse(PROCESS);
+        scope.current = farewell;
         try {
             farewell.worker.start();
             return farewell.await(task);
         } finally {
-            current = null;
+            scope.current = null;
         }
     }
 
@@ -80,13 +101,21 @@ public final class Farewell {
         Runtime.getRuntime().addShutdownHook(new Thread(Farewell::take, "farewell"));
     }
 
+    /** As {@link #prepare}, for a process whose work is all on one thread. The result tells whether a signal has interrupted it. */
+    public static BooleanSupplier prepareFor(Thread worker) {
+        Farewell farewell = new Farewell(worker, Duration.ZERO);
+        PROCESS.current = farewell;
+        prepare();
+        return () -> farewell.isTaken;
+    }
+
     /** Everything has been said. */
     public static void isOver() {
         OVER.countDown();
     }
 
     private static void take() {
-        Farewell farewell = current;
+        Farewell farewell = PROCESS.current;
         if (farewell == null) return;
         farewell.interrupt();
         try {

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
 /**
  * Prints, and knows why something did not get out, which a PrintStream keeps to itself. UTF-8 whatever the locale says: file
@@ -20,17 +21,22 @@ public final class ProcessOutput extends PrintStream {
     private static final int SOCKET = 0140000;
 
     private final Noting noting;
-    private final Path file;
+    private final BooleanSupplier isRead;
 
     /** @param file what it goes to, as the system names it */
     public ProcessOutput(OutputStream out, Path file) {
-        this(new Noting(out), file);
+        this(new Noting(out), /* autoFlush= */ true, () -> isRead(file));
     }
 
-    private ProcessOutput(Noting noting, Path file) {
-        super(noting, true, StandardCharsets.UTF_8);
+    /** For a stream that delivers without a flush. After a failure, {@code isRead} tells whether it leads to another program. */
+    public ProcessOutput(OutputStream out, BooleanSupplier isRead) {
+        this(new Noting(out), /* autoFlush= */ false, isRead);
+    }
+
+    private ProcessOutput(Noting noting, boolean autoFlush, BooleanSupplier isRead) {
+        super(noting, autoFlush, StandardCharsets.UTF_8);
         this.noting = noting;
-        this.file = file;
+        this.isRead = isRead;
     }
 
     /** A subclass of PrintStream otherwise writes the line's end separately, and a server's output could get in between. */
@@ -55,11 +61,11 @@ public final class ProcessOutput extends PrintStream {
      * that come in the user's language, but a pipe fails for no other reason.
      */
     public static boolean isReaderGone(PrintStream stream) {
-        return stream.checkError() && stream instanceof ProcessOutput output && output.isRead();
+        return stream.checkError() && stream instanceof ProcessOutput output && output.isRead.getAsBoolean();
     }
 
     /** Whether what is written goes to another program, and not to a disk or a terminal. */
-    private boolean isRead() {
+    private static boolean isRead(Path file) {
         try {
             int kind = (int) Files.getAttribute(file, "unix:mode") & KIND_OF_FILE;
             return kind == PIPE || kind == SOCKET;

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.process;
 import dev.fileswarm.agent.base.model.AgentVersion;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 
@@ -23,6 +24,18 @@ public interface Program {
 
     /** Runs a command line in this process and returns its exit status. */
     int run(Surroundings surroundings, List<String> arguments);
+
+    /** The name or path by which the user started the program. */
+    String calledAs();
+
+    /** Whether the command runs in the agent's process, for a client. */
+    boolean isInAgent();
+
+    /** Tells such a command's client how to continue if the agent exits. */
+    void checkpoint(String remainder);
+
+    /** The program as such a command sees it. */
+    Program inAgent(String clientCalledAs, Consumer<String> clientCheckpoints);
 
     /** The class that starts the program in another JVM. */
     Class<?> mainClass();

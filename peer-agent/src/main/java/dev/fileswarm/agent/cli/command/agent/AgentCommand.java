@@ -18,6 +18,7 @@ import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
+import dev.fileswarm.agent.cli.warm.WarmServer;
 import dev.fileswarm.agent.fleet.metrics.AgentMetrics;
 import dev.fileswarm.agent.fleet.metrics.MetricsServer;
 import dev.fileswarm.agent.gateway.http.GatewaySettings;
@@ -98,7 +99,8 @@ public abstract class AgentCommand extends Command {
                     reportGateway(gateway.get(), agent.gateway().start(gateway.get()));
                 agent.gateway().becomeLongLived();
                 try (MetricsServer _ = metrics.isPresent() ? serveMetrics(agent, metrics.get()) : null;
-                        LocalApi _ = OwnAgent.serve(agent, home())) {
+                        LocalApi _ = OwnAgent.serve(agent, home());
+                        WarmServer _ = acceptCommands()) {
                     if (UntilStopped.run(agent, () -> agent.awaitOnline(ANSWER_LIMIT))) serve(agent, peer);
                 }
             }
@@ -108,6 +110,10 @@ public abstract class AgentCommand extends Command {
             closed.countDown();
         }
         return ExitStatus.OK;
+    }
+
+    private WarmServer acceptCommands() {
+        return WarmServer.start(home(), surroundings().program(), surroundings().environment());
     }
 
     private MetricsServer serveMetrics(Agent agent, InetSocketAddress address) throws AgentException {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.service.Requirement;
 import dev.fileswarm.agent.service.WaitLimit;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
@@ -36,6 +37,11 @@ public record Goal(
                 /* needsSource= */ true,
                 timeout,
                 OptionalLong.empty());
+    }
+
+    Goal after(Duration waited) {
+        return new Goal(
+                live, requirement, copies, endsIfSuperseded, needsSource, timeout.after(waited), pushStartNanos);
     }
 
     Goal needingSource() {

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
+import dev.fileswarm.agent.cli.command.rollout.RemainingWait;
 import dev.fileswarm.agent.cli.command.rollout.RolloutId;
 import dev.fileswarm.agent.cli.command.rollout.RolloutOptions;
 import dev.fileswarm.agent.cli.output.AgentReporter;
@@ -208,8 +209,9 @@ public final class PushCommand extends Command {
                         + "; no new rollout was started");
             if (!goal.waits()) output().note(Advice.of("follow the rollout: ").and(rollout.watchCommand()));
         }
-        fields.putAll(rolloutOptions.await(
-                invocation(), rollout, report.moved() ? goal.ofPushAt(startNanos) : goal, !report.moved()));
+        if (report.moved()) goal = goal.ofPushAt(startNanos);
+        RemainingWait.announce(invocation(), rollout, goal, fields);
+        fields.putAll(rolloutOptions.await(invocation(), rollout, goal, !report.moved()));
         output().result(fields);
         return ExitStatus.OK;
     }

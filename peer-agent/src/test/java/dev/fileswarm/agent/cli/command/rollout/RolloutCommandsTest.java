@@ -409,6 +409,23 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void a_push_whose_agent_stops_finishes_its_wait_and_is_not_repeated() throws Exception {
+        CommandLineRunner pusher = homes.online("pusher");
+        rollouts.play(Step.of("released", "web downloading"), Step.of("released", "web downloading"));
+        FutureTask<Ran> waiting = new FutureTask<>(() -> run(pusher, "push SOURCE NAME --wait --timeout 5m --json"));
+        Thread.startVirtualThread(waiting);
+        Await.until(rollouts::isPlayed);
+
+        ok(pusher, "stop");
+        rollouts.play(Step.of("released", "web live"));
+
+        assertThat(waiting.get().status()).as(waiting.get().err()).isZero();
+        assertThat(waiting.get().out())
+                .containsOnlyOnce("\"type\":\"result\"")
+                .contains("\"created\":true", "\"rollout\":{");
+    }
+
+    @Test
     void the_wait_asks_the_tracker_that_the_command_names() throws IOException {
         try (FakeTracker other = FakeTracker.start()) {
             rollouts.play(Step.of("released", "web live"));

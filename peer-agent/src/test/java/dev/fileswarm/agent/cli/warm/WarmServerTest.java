@@ -1,0 +1,259 @@
+package dev.fileswarm.agent.cli.warm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.Farewell;
+import dev.fileswarm.agent.cli.process.ProcessOutput;
+import dev.fileswarm.agent.cli.process.Program;
+import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.cli.warm.Connection.Kind;
+import dev.fileswarm.agent.peer.transfer.Await;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.Proxy;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A real client and server, around a command that each test supplies. {@link CommandLineRunner} runs the real commands warm. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(60)
+class WarmServerTest {
+    private interface Body {
+        int run(Surroundings surroundings) throws Exception;
+    }
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final Semaphore started = new Semaphore(0);
+    private volatile Body body = _ -> 0;
+    private CommandLineRunner user;
+    private Home home;
+    private WarmServer server;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        user = new CommandLineRunner(folder);
+        home = new Home(folder, null);
+        Files.createFile(home.agentFile());
+        Files.createFile(home.commandSocket()); // as a killed agent leaves it
+        Program program = (Program) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Program.class},
+                (self, method, arguments) ->
+                        method.getName().equals("run") ? body.run((Surroundings) arguments[0]) : self);
+        server = WarmServer.start(home, program, Map.of());
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+        assertThat(home.commandSocket()).doesNotExist();
+    }
+
+    @Test
+    void a_command_has_the_clients_streams_terminal_folder_and_environment() throws Exception {
+        user.onTerminal(57).with("FILESWARM_PROXY", "a=ü\n");
+        body = there -> {
+            there.out().print(there.environment() + " " + there.resolve(Path.of("model")));
+            there.err().print(there.errIsTerminal() + " " + there.columns().getAsInt());
+            return 3;
+        };
+
+        assertThat(run("list")).hasValue(3);
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .isEqualTo("{FILESWARM_PROXY=a=ü\n} " + home.folder() + "/model");
+        assertThat(err).hasToString("true 57");
+    }
+
+    @Test
+    void a_command_learns_at_once_that_its_pipe_is_closed() throws Exception {
+        body = there -> {
+            there.out().println("unread");
+            return ProcessOutput.isReaderGone(there.out()) ? 141 : 0;
+        };
+        Pipe pipe = Pipe.open();
+        pipe.source().close();
+        try (PrintStream closed = new ProcessOutput(Channels.newOutputStream(pipe.sink()), () -> true)) {
+            Surroundings here = user.surroundings();
+
+            assertThat(run(here.with(closed, here.err(), here.answers()), "list"))
+                    .hasValue(141);
+        }
+    }
+
+    @Test
+    void ctrl_c_reaches_only_its_own_command_whose_last_words_arrive() throws Exception {
+        body = there -> Farewell.before(() -> waitForInterrupt(there));
+        Client first = startClient();
+        Client second = startClient();
+
+        assertThat(first.interrupt()).hasValue(130);
+        assertThat(err).hasToString("interrupted");
+        assertThat(second.status()).isNotDone();
+        assertThat(second.interrupt()).hasValue(130);
+    }
+
+    @Test
+    void ctrl_c_ends_any_other_command_in_silence() throws Exception {
+        CompletableFuture<Integer> ended = new CompletableFuture<>();
+        body = there -> {
+            ended.complete(waitForInterrupt(there));
+            return 0;
+        };
+
+        assertThat(startClient().interrupt()).hasValue(130);
+        assertThat(ended.get()).isEqualTo(130);
+        assertThat(err.size()).isZero();
+    }
+
+    @Test
+    void a_busy_agent_declines_and_one_that_exits_fails_its_commands() throws Exception {
+        body = this::waitForInterrupt;
+        List<Client> clients = new ArrayList<>();
+        for (int i = 0; i < WarmServer.MAX_COMMANDS; i++) clients.add(startClient());
+        assertThat(run("list")).isEmpty();
+
+        server.close();
+
+        for (Client client : clients)
+            assertThatThrownBy(client.status()::get).hasCauseInstanceOf(LostAgentException.class);
+        assertThat(run("list")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "stop",
+                "--json",
+                "--as list doctor",
+                "--system status",
+                "get a",
+                "rollout status a --watch",
+                "push /dev/fd/3",
+                "push a --dry-run",
+                "push a --rollback-on-failure",
+                "list --limit 999999"
+            })
+    void what_needs_its_own_process_is_declined(String line) throws Exception {
+        assertThat(run(line)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FILESWARM_WRITER_KEY", "FILESWARM_JOIN_LINK"})
+    void a_command_that_may_join_is_declined(String variable) throws Exception {
+        user.with(variable, "secret");
+
+        assertThat(run("push a")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_agent_that_is_slow_or_of_another_build_is_sent_nothing(boolean isSlow) throws Exception {
+        Path socket = home.folder().resolve("other");
+        Duration timeout = isSlow ? Duration.ofSeconds(1) : Duration.ofMinutes(1);
+        try (ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            other.bind(UnixDomainSocketAddress.of(socket));
+            var status = new FutureTask<>(() -> WarmClient.run(socket, timeout, user.surroundings(), List.of("list")));
+            Thread.startVirtualThread(status);
+            if (isSlow) assertThat(status.get()).isEmpty();
+            try (Connection client = new Connection(other.accept())) {
+                client.send(Kind.READY, isSlow ? ProcessTraits.current() : List.of("another build"));
+
+                assertThatThrownBy(client::receive).isInstanceOf(IOException.class);
+            }
+            assertThat(status.get()).isEmpty();
+        }
+    }
+
+    @Test
+    void only_the_owner_can_connect_and_a_variable_removes_the_socket() throws Exception {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.commandSocket())))
+                .isEqualTo("rw-------");
+
+        assertThat(WarmServer.start(home, CommandLineRunner.PROGRAM, Map.of("FILESWARM_NO_WARM", "1")))
+                .isNull();
+        assertThat(run("list")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"versions anna/model", "push . model"})
+    void a_command_in_the_agent_never_starts_another_agent(String line) throws Exception {
+        Files.writeString(Files.createDirectory(user.home()).resolve("config.toml"), "name = \"anna\"\n");
+        server.close();
+        server = WarmServer.start(home, CommandLineRunner.PROGRAM, Map.of());
+
+        assertThat(run(line + " --json")).hasValue(1);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("agent-ended");
+    }
+
+    @Test
+    void the_launcher_offers_the_commands_that_the_agent_takes() {
+        assertThat(Path.of("../packaging/lib/launch.sh"))
+                .content()
+                .contains("  " + String.join(" | ", Request.COMMANDS) + ")");
+    }
+
+    private int waitForInterrupt(Surroundings there) {
+        started.release();
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            there.err().print("interrupted");
+        }
+        return 130;
+    }
+
+    private record Client(Thread thread, Future<OptionalInt> status) {
+        OptionalInt interrupt() throws Exception {
+            thread.interrupt();
+            return status.get();
+        }
+    }
+
+    private Client startClient() throws InterruptedException {
+        FutureTask<OptionalInt> status = new FutureTask<>(() -> run("list"));
+        Thread thread = Thread.startVirtualThread(status);
+        started.acquire();
+        Await.until(() -> thread.getState() == Thread.State.WAITING);
+        return new Client(thread, status);
+    }
+
+    private OptionalInt run(String line) throws Exception {
+        return run(user.surroundings(out, err), line);
+    }
+
+    private OptionalInt run(Surroundings here, String line) throws Exception {
+        return WarmClient.run(home.commandSocket(), Duration.ofMinutes(1), here, List.of(line.split(" ")));
+    }
+}
