@@ -41,27 +41,17 @@ public final class OnDemandTransfers {
     public void run(ContentId content, Client client, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         ContentQueue.Purpose purpose = new ContentQueue.Purpose.OnDemand("a gateway request", client::cancel);
-        try (ContentQueue.Turn _ =
-                transfers.reserve(content, purpose, FetchOptions.DEFAULT, JobControl.NONE, listener)) {
-            PartFile part = client.openPart();
-            try {
-                run(part, client, listener);
-            } finally {
-                part.discard();
-            }
-        }
-    }
-
-    private void run(PartFile part, Client client, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        DownloadPlan plan = Plans.of(FetchOptions.DEFAULT, part.content())
-                .chunks(ChunkSet.none(part.content().layout().chunkCount()));
+        DownloadPlan plan = Plans.of(FetchOptions.DEFAULT, content)
+                .chunks(ChunkSet.none(content.layout().chunkCount()));
         JobControl control = new JobControl() {
             @Override
             public void engineStarted(RunningDownload engine) {
                 client.started(engine::wake);
             }
         };
-        transfers.run(plan, part, new DownloadTarget.OnDemand(() -> client.demand(part)), control, listener);
+        try (SideFetch fetch = new SideFetch(transfers, content, purpose, FetchOptions.DEFAULT, control, listener)) {
+            PartFile part = fetch.take(client.openPart());
+            fetch.run(plan, new DownloadTarget.OnDemand(() -> client.demand(part)), listener);
+        }
     }
 }

@@ -1,9 +1,7 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PartFile;
-import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TarOutput;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -105,19 +103,11 @@ public final class StreamDownloads {
         DownloadPlan plan = Plans.of(request.options(), request.contentId()).chunks(wanted);
         ContentQueue.Purpose purpose = new ContentQueue.Purpose.Streaming("a stream");
         Path folder = Files.createTempDirectory(Files.createDirectories(buffers), "stream");
-        try (ContentQueue.Turn _ =
-                transfers.reserve(plan.content(), purpose, request.options(), JobControl.NONE, listener)) {
-            PartFile part = PartFile.open(folder, "stream", request.scopedContent(), HashProgress.NONE, Umask.NONE);
-            try {
-                AgentListener counting = files == null ? listener : files.addTo(listener, part);
-                return FetchReports.of(
-                        part,
-                        transfers.run(plan, part, new DownloadTarget.ToStream(out), JobControl.NONE, counting),
-                        0);
-            } finally {
-                part.discard();
-                transfers.library().announce(plan.content()); // the engine has announced chunks that are gone now
-            }
+        try (SideFetch fetch =
+                new SideFetch(transfers, plan.content(), purpose, request.options(), JobControl.NONE, listener)) {
+            PartFile part = fetch.open(folder.resolve("stream"), request.scopedContent());
+            AgentListener counting = files == null ? listener : files.addTo(listener, part);
+            return FetchReports.of(part, fetch.run(plan, new DownloadTarget.ToStream(out), counting), 0);
         } finally {
             Files.deleteIfExists(folder);
         }

@@ -1,10 +1,7 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
-import dev.fileswarm.agent.content.hash.HashProgress;
-import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.peer.delta.BaseContent;
 import dev.fileswarm.agent.peer.delta.LocalBase;
 import dev.fileswarm.agent.service.AgentEvent;
@@ -18,8 +15,6 @@ import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
-import dev.fileswarm.agent.swarm.library.Hold;
-import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,25 +179,20 @@ public final class TreeIndexes {
             JobControl job,
             AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        JobControl control = MetadataPhase.of(job);
+
         AgentListener progress = MetadataPhase.of("index", download.body(), listener);
         ContentQueue.Purpose purpose = new ContentQueue.Purpose.Saving(
                 "the index of " + download.tree().reference());
-        try (ContentQueue.Turn _ = transfers.reserve(content, purpose, options, control, progress)) {
+        try (SideFetch fetch = new SideFetch(transfers, content, purpose, options, job, progress)) {
             if (Files.exists(file)) return 0; // the download ahead has fetched it
-            try (PartFile part = PartFile.open(
-                            Objects.requireNonNull(file.getParent()),
-                            file.getFileName().toString(),
-                            download.scoped(content),
-                            HashProgress.NONE,
-                            Umask.NONE);
-                    Library.Registration _ = transfers.library().serve(Hold.of(part))) {
-                DownloadPlan plan = Plans.of(options, content);
-                if (base.isPresent()) plan = plan.against(LocalBase.atSameOffsets(base.get(), content));
-                return transfers
-                        .run(plan, part, new DownloadTarget.ToFile(true), control, progress)
-                        .wireBytes();
-            }
+            fetch.open(file, download.scoped(content));
+            fetch.serve();
+            DownloadPlan plan = Plans.of(options, content);
+            if (base.isPresent()) plan = plan.against(LocalBase.atSameOffsets(base.get(), content));
+            long wireBytes =
+                    fetch.run(plan, new DownloadTarget.InPlace(), progress).wireBytes();
+            fetch.keep();
+            return wireBytes;
         }
     }
 }
