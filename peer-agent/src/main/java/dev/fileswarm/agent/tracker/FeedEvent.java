@@ -45,7 +45,7 @@ public sealed interface FeedEvent {
     record MessageWaiting() implements FeedEvent {}
 
     /** The assignment for one of this peer's subscriptions has changed. */
-    record Assigned() implements FeedEvent {}
+    record Assigned(Assignment assignment) implements FeedEvent {}
 
     /** A rollout or an archive of a watched artifact has changed. */
     record RolloutChanged(PeerName owner, ArtifactName name) implements FeedEvent {

@@ -17,6 +17,7 @@ final class FeedReader extends EventSourceListener {
     private static final JavaType OFFERS = Json.type(FeedEvent.OffersChanged.class);
     private static final JavaType INTRODUCED = Json.type(FeedEvent.Introduced.class);
     private static final JavaType ROLLOUT = Json.type(FeedEvent.RolloutChanged.class);
+    private static final JavaType ASSIGNMENT = Json.type(Assignment.class);
     private static final JavaType READY = Json.type(Ready.class);
     private static final JavaType REASON = Json.type(Reason.class);
 
@@ -93,7 +94,7 @@ final class FeedReader extends EventSourceListener {
                     case "peer-offline" -> FeedReader.<FeedEvent.PeerOffline>parse(data, OFFLINE);
                     case "offers" -> FeedReader.<FeedEvent.OffersChanged>parse(data, OFFERS);
                     case "message" -> new FeedEvent.MessageWaiting();
-                    case "assignment" -> new FeedEvent.Assigned();
+                    case "assignment" -> new FeedEvent.Assigned(parse(data, ASSIGNMENT));
                     case "rollout", "archives" -> FeedReader.<FeedEvent.RolloutChanged>parse(data, ROLLOUT);
                     case "readers" -> new FeedEvent.ReadersChanged();
                     case "introduction" -> FeedReader.<FeedEvent.Introduced>parse(data, INTRODUCED);

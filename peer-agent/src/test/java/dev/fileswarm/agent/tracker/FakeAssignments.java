@@ -66,7 +66,7 @@ public final class FakeAssignments {
         return null;
     }
 
-    synchronized List<Object> list() {
+    public synchronized List<Object> list() {
         return List.copyOf(assignments.values());
     }
 

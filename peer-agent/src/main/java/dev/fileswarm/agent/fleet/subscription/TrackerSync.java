@@ -20,15 +20,19 @@ import dev.fileswarm.agent.tracker.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.name.TagPattern;
+import dev.fileswarm.protocol.rollout.Phase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,12 +52,18 @@ final class TrackerSync {
     /** An archive follows many tags of each artifact. */
     private static final int MAX_ASSIGNMENTS = 20 * Followers.MAX_FOLLOWERS;
 
+    /** For more, one read of all assignments is cheaper. */
+    private static final int MAX_QUEUED_EVENTS = 16;
+
     private final SubscriptionClient tracker;
     private final VersionLookup lookup;
     private final Followers followers;
     private final Reporter reporter;
     private final Consumer<Advice> notices;
     private final TrackerLoop loop = new TrackerLoop("read assignments", POLL_INTERVAL, new Semaphore(0), this::sync);
+    private final TrackerLoop eventLoop =
+            new TrackerLoop("apply assignments", POLL_INTERVAL, new Semaphore(0), this::applyEvents);
+    private final BlockingQueue<Assignment> events = new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
     private final AtomicBoolean mustRegister = new AtomicBoolean(true);
     private final CountDownLatch firstRound = new CountDownLatch(1);
     private volatile List<Subscription> subscriptions = List.of();
@@ -69,7 +79,11 @@ final class TrackerSync {
 
     /** The moves that the last round has verified, so that an unchanged one is not verified again. */
     @GuardedBy("lock")
-    private Map<SignedTag, ArtifactVersion> verified = Map.of();
+    private Map<SignedTag, ArtifactVersion> verified = new HashMap<>();
+
+    /** What the last read has returned, with the events since. */
+    @GuardedBy("lock")
+    private final Map<Reference, Assignment> latest = new LinkedHashMap<>();
 
     TrackerSync(
             SubscriptionClient tracker,
@@ -86,6 +100,10 @@ final class TrackerSync {
 
     TrackerLoop loop() {
         return loop;
+    }
+
+    TrackerLoop eventLoop() {
+        return eventLoop;
     }
 
     /** Why the last round failed for a subscription; null if it succeeded. */
@@ -116,7 +134,7 @@ final class TrackerSync {
         lock.lockInterruptibly();
         try {
             register();
-            if (!subscriptions.isEmpty()) assign(tracker.assignments(MAX_ASSIGNMENTS));
+            if (!subscriptions.isEmpty()) readAssignments();
             pinOwners();
             problem = null;
         } catch (TrackerException e) {
@@ -126,6 +144,53 @@ final class TrackerSync {
             lock.unlock();
             firstRound.countDown();
         }
+    }
+
+    @GuardedBy("lock")
+    private void readAssignments() throws IOException {
+        List<Assignment> all = tracker.assignments(MAX_ASSIGNMENTS);
+        latest.clear();
+        all.forEach(assignment -> latest.put(assignment.reference(), assignment));
+        assign(all);
+    }
+
+    /** Takes an assignment from the tracker's events. Never blocks. */
+    void onEvent(Assignment assignment) {
+        (events.offer(assignment) ? eventLoop : loop).wake();
+    }
+
+    private void applyEvents() throws IOException, InterruptedException {
+        if (events.isEmpty()) return;
+        boolean needsRead = true;
+        lock.lockInterruptibly();
+        try {
+            List<Assignment> batch = new ArrayList<>();
+            events.drainTo(batch);
+            for (Assignment assignment : batch) {
+                if (!isNewRelease(assignment)) return;
+                verified.put(
+                        assignment.move(),
+                        lookup.accept(assignment.reference(), assignment.move()).withoutCopyCount());
+                latest.put(assignment.reference(), assignment);
+            }
+            assign(List.copyOf(latest.values()));
+            needsRead = problem != null;
+        } catch (AgentException e) {
+            log.debug("an event's assignment is left to the next read: {}", e.getMessage());
+        } finally {
+            lock.unlock();
+            if (needsRead) loop.wake();
+        }
+    }
+
+    /** Events may be late. Counters order the moves of a tag, but nothing orders the phases of one move, so those need a read. */
+    @GuardedBy("lock")
+    private boolean isNewRelease(Assignment assignment) {
+        Assignment known = latest.get(assignment.reference());
+        return known != null
+                && !mustRegister.get()
+                && assignment.phase() == Phase.RELEASED
+                && assignment.move().counter() > known.move().counter();
     }
 
     /** Waits until a round has succeeded or failed. */
@@ -203,7 +268,7 @@ final class TrackerSync {
                             .add(assignment));
         for (Archiver archiver : followers.all(Archiver.class))
             assignArchiver(archiver, archived.getOrDefault(archiver, List.of()), stillVerified);
-        verified = Map.copyOf(stillVerified);
+        verified = stillVerified;
     }
 
     @GuardedBy("lock")
