@@ -83,6 +83,7 @@ final class Watch {
             if (rollout == null || rollout.counter() < request.counter()) continue;
             if (rollout.counter() > request.counter()) return new WatchResult.Superseded(rollout);
             if (rollout.soaking()) poller.deadline().progressed();
+            if (isUneventful(rollout)) continue;
             RolloutSnapshot snapshot = show(rollout).orElse(null);
             if (snapshot == null) continue;
             if (isReached(snapshot)) {
@@ -99,15 +100,30 @@ final class Watch {
         return new WatchResult.TimedOut(last, missing(last));
     }
 
+    /** Whether the counts alone show that the wait goes on. The list of subscribers is then not read for each one that goes live. */
+    private boolean isUneventful(Rollout rollout) {
+        boolean needsAll =
+                request.requirement() instanceof Requirement.All || request.requirement() instanceof Requirement.Online;
+        return needsAll
+                && isListFresh()
+                && last != null
+                && last.rollout().released()
+                && rollout.counts().live() > last.rollout().counts().live()
+                && !rollout.complete()
+                && !rollout.failed();
+    }
+
+    private boolean isListFresh() {
+        return poller.elapsed().minus(listedAt).compareTo(PROGRESS_INTERVAL) < 0;
+    }
+
     private WatchResult failed(RolloutSnapshot snapshot) throws IOException {
         return new WatchResult.Failed(snapshot, rollouts.rollbackTarget(snapshot));
     }
 
     /** Reads the subscribers if they may have changed, and tells the listener. Empty if the tracker does not answer. */
     private Optional<RolloutSnapshot> show(Rollout rollout) throws IOException {
-        if (last != null
-                && last.rollout().equals(rollout)
-                && poller.elapsed().minus(listedAt).compareTo(PROGRESS_INTERVAL) < 0) return Optional.of(last);
+        if (last != null && last.rollout().equals(rollout) && isListFresh()) return Optional.of(last);
         RolloutSnapshot snapshot = readSubscribers(rollout).orElse(null);
         if (snapshot == null) return Optional.empty();
         if (last == null) begin(snapshot);

@@ -179,13 +179,21 @@ final class Publisher {
         private Optional<SignedVersion> reusable(Draft draft) throws IOException {
             List<SignedVersion> candidates = new ArrayList<>();
             current.ifPresent(move -> candidates.add(move.version()));
-            candidates.addAll(orNone(() ->
-                    tracker.versions(artifact.owner(), artifact.name(), null, 1).items()));
+            candidates.addAll(newest());
             tags.forEach(move -> candidates.add(move.version()));
             for (SignedVersion version : candidates) {
                 if (draft.matches(version) && isValid(version)) return Optional.of(version);
             }
             return Optional.empty();
+        }
+
+        /** Asks the tracker only if no tag points to the last version. */
+        private List<SignedVersion> newest() throws IOException {
+            for (SignedTag move : tags) {
+                if (move.version().number() == sequence.lastNumber()) return List.of(move.version());
+            }
+            return orNone(() ->
+                    tracker.versions(artifact.owner(), artifact.name(), null, 1).items());
         }
 
         private boolean isValid(SignedVersion version) throws IOException {
