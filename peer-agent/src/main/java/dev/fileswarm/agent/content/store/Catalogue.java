@@ -89,12 +89,12 @@ public final class Catalogue implements AutoCloseable {
 
     /** Keeps an entry in place of the former one of its folder and name. */
     public void download(DownloadEntry entry) {
-        download(entry, Map.of(), List.of());
+        download(entry, Map.of(), List.of(), /* toDisk= */ true);
     }
 
     /** As {@link #download(DownloadEntry)} and {@link #change(Map, Collection)} together, all of it or nothing. */
-    public void download(DownloadEntry entry, Map<String, String> kept, Collection<String> dropped) {
-        change(true, open -> {
+    public void download(DownloadEntry entry, Map<String, String> kept, Collection<String> dropped, boolean toDisk) {
+        change(toDisk, open -> {
             kept.forEach(open::value);
             dropped.forEach(open::removeValue);
             return open.download(entry);
@@ -107,8 +107,9 @@ public final class Catalogue implements AutoCloseable {
     }
 
     /** Removes an entry and changes values in one commit. Returns whether there was an entry. */
-    public boolean removeDownload(Path folder, String name, Map<String, String> kept, Collection<String> dropped) {
-        return change(true, open -> {
+    public boolean removeDownload(
+            Path folder, String name, Map<String, String> kept, Collection<String> dropped, boolean toDisk) {
+        return change(toDisk, open -> {
             kept.forEach(open::value);
             dropped.forEach(open::removeValue);
             return open.removeDownload(folder, name);
@@ -130,7 +131,12 @@ public final class Catalogue implements AutoCloseable {
 
     /** Keeps some values and drops others, all of it or nothing. */
     public void change(Map<String, String> kept, Collection<String> dropped) {
-        change(true, open -> {
+        change(kept, dropped, /* toDisk= */ true);
+    }
+
+    /** The same. Without {@code toDisk}, here and for downloads, a power cut may undo the change. */
+    public void change(Map<String, String> kept, Collection<String> dropped, boolean toDisk) {
+        change(toDisk, open -> {
             kept.forEach(open::value);
             dropped.forEach(open::removeValue);
             return null;

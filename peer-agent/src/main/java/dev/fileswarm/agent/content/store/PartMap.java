@@ -39,6 +39,9 @@ final class PartMap implements AutoCloseable {
     /** Held while the disk writes, so that the memory is not taken away meanwhile; taken before this. */
     private final Object forceLock = new Object();
 
+    /** Guarded by forceLock. */
+    private boolean wasForced;
+
     /** Guarded by this, but for forcing. */
     private final MemorySegment memory;
 
@@ -139,9 +142,7 @@ final class PartMap implements AutoCloseable {
         for (long at = 0; at < writtenBytes; at += ZERO_BYTES) {
             write(ByteBuffer.allocate((int) Math.min(ZERO_BYTES, writtenBytes - at)), at);
         }
-        channel.force(true);
         write(ByteBuffer.wrap(header.encode()), 0);
-        channel.force(true);
     }
 
     private void write(ByteBuffer bytes, long position) throws IOException {
@@ -203,7 +204,8 @@ final class PartMap implements AutoCloseable {
                 written = slotMemory((int) (sequence % 2));
                 access(written, () -> written.copyFrom(MemorySegment.ofArray(bytes)));
             }
-            force(written);
+            force(wasForced ? written : memory); // the first commit covers the header and the manifest
+            wasForced = true;
         }
     }
 
@@ -212,13 +214,8 @@ final class PartMap implements AutoCloseable {
         return manifestMemory().toArray(JAVA_BYTE);
     }
 
-    void keepManifest(byte[] hashes) throws IOException {
-        synchronized (forceLock) {
-            synchronized (this) {
-                access(manifestMemory(), () -> manifestMemory().copyFrom(MemorySegment.ofArray(hashes)));
-            }
-            force(manifestMemory());
-        }
+    synchronized void keepManifest(byte[] hashes) throws IOException {
+        access(manifestMemory(), () -> manifestMemory().copyFrom(MemorySegment.ofArray(hashes)));
     }
 
     private MemorySegment manifestMemory() {

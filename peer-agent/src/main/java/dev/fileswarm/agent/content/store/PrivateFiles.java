@@ -28,9 +28,18 @@ public final class PrivateFiles {
 
     /** Replaces the file's text in one step: a reader sees the old text or the new, and so does one after a crash. */
     public static void write(Path file, String text) throws IOException {
+        write(file, text, /* isDurable= */ true);
+    }
+
+    /** As {@link #write(Path, String)}, but a power cut may leave the file empty until it is synced. */
+    public static void writeUnsynced(Path file, String text) throws IOException {
+        write(file, text, /* isDurable= */ false);
+    }
+
+    private static void write(Path file, String text, boolean isDurable) throws IOException {
         createFolder(file.getParent());
         try {
-            replace(file, text);
+            replace(file, text, isDurable);
         } catch (ClosedByInterruptException e) {
             throw e; // the writer is to end, and the disk is well
         } catch (IOException e) {
@@ -38,14 +47,14 @@ public final class PrivateFiles {
         }
     }
 
-    private static void replace(Path file, String text) throws IOException {
+    private static void replace(Path file, String text, boolean isDurable) throws IOException {
         Path temporary = Files.createTempFile(
                 file.getParent(), "." + file.getFileName(), ".tmp", permissions(file.getParent(), "rw-------"));
         try {
             try (FileChannel channel = FileChannel.open(temporary, Set.of(StandardOpenOption.WRITE))) {
                 ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
                 while (bytes.hasRemaining()) channel.write(bytes);
-                channel.force(true);
+                if (isDurable) channel.force(true);
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {

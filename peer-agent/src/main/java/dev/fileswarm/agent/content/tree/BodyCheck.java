@@ -33,6 +33,7 @@ public final class BodyCheck {
     private final Path root;
     private final BlockHashFile blockHashes;
     private final PathFilter filter;
+    private final ProvenFiles proven;
     private final ProgressCounter progress;
     private final Iterator<TreeEntry.File> files;
     private long bodyEnd;
@@ -40,17 +41,24 @@ public final class BodyCheck {
     /** @param paddedBlocks the blocks that end with padding */
     private record Batch(List<TreeEntry.File> files, List<Long> paddedBlocks) {}
 
-    private BodyCheck(TreeIndex index, Path root, BlockHashFile blockHashes, PathFilter filter, HashProgress listener) {
+    private BodyCheck(
+            TreeIndex index,
+            Path root,
+            BlockHashFile blockHashes,
+            PathFilter filter,
+            ProvenFiles proven,
+            HashProgress listener) {
         this.index = index;
         this.root = root;
         this.blockHashes = blockHashes;
         this.filter = filter;
+        this.proven = proven;
         this.progress = new ProgressCounter(filter.bytesOf(index), listener);
         this.files = index.files().iterator();
     }
 
     /**
-     * Checks the selected files on every core. Small files are read; of a large file only the last block is. A single-file
+     * Checks the selected files on every core. Unproven small files are read; of a large file only the last block is. A single-file
      * tree needs no check beyond that of {@link TreeIndex#open}.
      *
      * @param root the staged folder, holding the verified bytes of the selected files
@@ -58,10 +66,15 @@ public final class BodyCheck {
      * @throws InvalidIndexException naming a file whose id, or the padding after which, disagrees with the body
      */
     public static void verify(
-            TreeIndex index, Path root, BlockHashFile blockHashes, PathFilter filter, HashProgress progress)
+            TreeIndex index,
+            Path root,
+            BlockHashFile blockHashes,
+            PathFilter filter,
+            ProvenFiles proven,
+            HashProgress progress)
             throws IOException, InterruptedException {
         if (index.isSingleFile()) return;
-        BodyCheck check = new BodyCheck(index, root, blockHashes, filter, progress);
+        BodyCheck check = new BodyCheck(index, root, blockHashes, filter, proven, progress);
         ParallelTasks.<Batch>run("body-check", check::nextBatch, () -> {
             BatchHasher hasher = new BatchHasher();
             return batch -> check.check(batch, hasher);
@@ -81,11 +94,13 @@ public final class BodyCheck {
     }
 
     private void check(Batch batch, BatchHasher hasher) throws IOException {
-        for (TreeEntry.File file : batch.files()) {
+        List<TreeEntry.File> unproven =
+                batch.files().stream().filter(file -> !proven.contains(file)).toList();
+        for (TreeEntry.File file : unproven) {
             if (!file.isLarge()) hasher.add((into, offset) -> read(file, into, offset), (int) file.sizeBytes());
         }
         Iterator<Digest> smallRoots = hasher.finish().iterator();
-        for (TreeEntry.File file : batch.files()) {
+        for (TreeEntry.File file : unproven) {
             Digest found = file.isLarge() ? rootOfLarge(file) : smallRoots.next();
             if (!found.equals(file.content().root())) throw InvalidIndexException.wrongFileId(file);
         }

@@ -49,7 +49,7 @@ final class VersionHistory {
     private final Catalogue catalogue;
     private final FormerTrees formerTrees;
 
-    /** Entries that a full disk has refused. They count until the agent stops, and go into the next write. */
+    /** Entries for the next write. Those that a full disk has refused stay here, and count until the agent stops. */
     @GuardedBy("this")
     private final Map<String, String> unsaved = new HashMap<>();
 
@@ -126,10 +126,17 @@ final class VersionHistory {
     }
 
     synchronized void record(SignedVersion version) {
+        if (addUnsaved(version)) unlessDiskIsFull(this::saveUnsaved);
+    }
+
+    /** Returns whether the version is new. */
+    @GuardedBy("this")
+    private boolean addUnsaved(SignedVersion version) {
         String path = path(version, new Reference.Version(version.number()));
-        if (read(path).filter(known -> !known.removed()).isPresent()) return;
+        if (read(path).filter(known -> !known.removed()).isPresent()) return false;
         unlessDiskIsFull(() -> condense(prefix(version.owner(), version.ownerKey(), version.name())));
-        write(path, entry(version, 0, null));
+        unsaved.put(path, entry(version, 0, null));
+        return true;
     }
 
     /** Whether the version's number had another tree in an entry that has been condensed. */
@@ -160,15 +167,17 @@ final class VersionHistory {
         catalogue.change(formerTrees.adding(prefix, versions), old);
     }
 
-    /** Records a tag move and its version, unless a later move is on record. */
+    /** Records a tag move and its version in one commit, unless a later move is on record. */
     synchronized void record(SignedTag tag) {
-        record(tag.version());
+        boolean isNewVersion = addUnsaved(tag.version());
         String path = path(tag.version(), new Reference.Tag(tag.name()));
         if (read(path)
                 .filter(known ->
                         known.counter() > tag.counter() || (known.counter() == tag.counter() && !known.hidden()))
                 .isEmpty()) {
             write(path, entry(tag.version(), tag.counter(), releasedAtStart(tag)));
+        } else if (isNewVersion) {
+            unlessDiskIsFull(this::saveUnsaved);
         }
     }
 

@@ -148,9 +148,9 @@ class CatalogueTest {
         }
         try (Catalogue catalogue = Catalogue.open(folder)) {
             assertThat(catalogue.downloads()).containsExactly(finished, paused);
-            assertThat(catalogue.removeDownload(Path.of("/in"), "b", Map.of(), List.of()))
+            assertThat(catalogue.removeDownload(Path.of("/in"), "b", Map.of(), List.of(), true))
                     .isTrue();
-            assertThat(catalogue.removeDownload(Path.of("/in"), "b", Map.of(), List.of()))
+            assertThat(catalogue.removeDownload(Path.of("/in"), "b", Map.of(), List.of(), true))
                     .isFalse();
         }
     }

@@ -97,7 +97,8 @@ class HostileTreeTest {
         HashProgress progress = (done, _) -> checked[0] = done;
         try (TreeIndex index = TreeIndex.open(metadata.index());
                 BlockHashFile hashes = BlockHashFile.openReadOnly(metadata.blockHashes())) {
-            BodyCheck.verify(index, tree.writeFolder(folder.resolve("staged")), hashes, filter, progress);
+            BodyCheck.verify(
+                    index, tree.writeFolder(folder.resolve("staged")), hashes, filter, new ProvenFiles(), progress);
         }
         return checked[0];
     }

@@ -99,7 +99,7 @@ class TreeMetadataTest {
                 BlockHashFile hashes = BlockHashFile.openReadOnly(metadata.blockHashes())) {
             Path staged = tree.writeFolder(folder.resolve("staged"));
 
-            BodyCheck.verify(index, staged, hashes, PathFilter.ALL, (done, _) -> checked.set(done));
+            BodyCheck.verify(index, staged, hashes, PathFilter.ALL, new ProvenFiles(), (done, _) -> checked.set(done));
 
             assertThat(checked).hasValue(index.totalFileBytes());
         }

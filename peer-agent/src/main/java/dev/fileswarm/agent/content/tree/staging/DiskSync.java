@@ -19,10 +19,11 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 
 /** Makes the files of a tree durable: with one {@code syncfs} where that proves it, and otherwise with parallel {@code fsync}s. */
 public final class DiskSync {
-    /** Up to this many entries are synced one by one, which does not wait for the writes of other programs. */
+    /** Up to this many new entries are synced one by one, which does not wait for the writes of other programs. */
     private static final int FEW_ENTRIES = 32;
 
     /** On others, such as FUSE, 9p and SMB, {@code syncfs} may succeed without reaching the disk. */
@@ -44,8 +45,9 @@ public final class DiskSync {
     }
 
     /** Lets the disk write a large tree in the background, so that {@link #finish} has little left to wait for. */
-    static DiskSync start(Path root, TreeIndex index) {
-        if (!Libc.IS_LINUX || index.entryCount() < MIN_ENTRIES_FOR_EARLY_START) return NOT_STARTED;
+    static DiskSync start(Path root, TreeIndex index, PathFilter filter) {
+        if (!Libc.IS_LINUX || index.entryCount() < MIN_ENTRIES_FOR_EARLY_START || !hasMany(filter.entriesOf(index)))
+            return NOT_STARTED;
         return new DiskSync(CompletableFuture.supplyAsync(
                 () -> Native.syncfs(root), Thread.ofPlatform().name("syncfs").daemon()::start));
     }
@@ -56,7 +58,7 @@ public final class DiskSync {
 
     void finish(Path root, TreeIndex index, PathFilter filter) throws IOException {
         if (Libc.IS_LINUX
-                && index.entryCount() > FEW_ENTRIES
+                && hasMany(filter.entriesOf(index))
                 && isClean.join()
                 && Native.syncfs(root)
                 && provesDurability(root)) return;
@@ -75,6 +77,13 @@ public final class DiskSync {
             throw (CancellationException) new CancellationException("interrupted").initCause(e);
         }
         if (!index.isSingleFile()) PlainFiles.forceFolder(root);
+    }
+
+    private static boolean hasMany(Iterable<TreeEntry> entries) {
+        return StreamSupport.stream(entries.spliterator(), false)
+                .skip(FEW_ENTRIES)
+                .findAny()
+                .isPresent();
     }
 
     static boolean provesDurability(Path folder) {

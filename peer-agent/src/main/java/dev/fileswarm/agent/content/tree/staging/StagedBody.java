@@ -8,12 +8,14 @@ import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.ProvenFiles;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +48,7 @@ final class StagedBody {
     private final KeptData keptData;
     private final BulkWriter writer = new BulkWriter();
     private final Writeback writeback = new Writeback();
+    private final ProvenFiles proven = new ProvenFiles();
 
     /** By file number; a resumed staging folder has all its files. */
     @GuardedBy("this")
@@ -74,7 +77,18 @@ final class StagedBody {
     }
 
     void write(ByteBuffer data, long offset) throws IOException {
-        access(data, offset, this::writeStaged, this::compareWithKept, spill::write);
+        ByteBuffer bytes = data.slice();
+        List<TreeEntry.File> staged = new ArrayList<>();
+        FileAccess inStaged = (path, file, fileOffset, part) -> {
+            staged.add(file);
+            writeStaged(path, file, fileOffset, part);
+        };
+        access(data, offset, inStaged, this::compareWithKept, spill::write);
+        proven.written(staged, offset, bytes);
+    }
+
+    ProvenFiles proven() {
+        return proven;
     }
 
     private void writeStaged(Path path, TreeEntry.File file, long fileOffset, ByteBuffer part) throws IOException {

@@ -30,11 +30,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The body of a tree while it is downloaded: the bytes go straight into the tree's files in a {@link StagingFolder}.
- * Nothing is synced before the end, so a later run verifies what it finds. Thread-safe.
+ * They are not synced before the end, so a later run verifies what it finds. Thread-safe.
  */
 public final class StagedTree implements PartData {
     private final StagingFolder staging;
@@ -56,6 +57,7 @@ public final class StagedTree implements PartData {
     private volatile @Nullable Umask umask;
     private volatile DiskSync earlySync = DiskSync.NOT_STARTED;
 
+    private final AtomicBoolean areRecordsSynced = new AtomicBoolean();
     private final String mark = UUID.randomUUID().toString();
 
     private StagedTree(
@@ -152,8 +154,11 @@ public final class StagedTree implements PartData {
         return mark;
     }
 
+    /** A later run verifies the files, but keeps them only if it knows their tree. */
     @Override
-    public void force() {}
+    public void force() throws IOException {
+        if (!areRecordsSynced.getAndSet(true)) staging.syncRecords();
+    }
 
     @Override
     public boolean isHealthy() {
@@ -180,11 +185,11 @@ public final class StagedTree implements PartData {
             throws IOException, InterruptedException {
         plan = update;
         umask = mask;
-        earlySync = DiskSync.start(staging.content(), index);
+        earlySync = DiskSync.start(staging.content(), index, written);
         ChunkSet chunks = needed.chunksOf(index);
         if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
         try {
-            BodyCheck.verify(index, staging.content(), blockHashes, written, progress);
+            BodyCheck.verify(index, staging.content(), blockHashes, written, body.proven(), progress);
         } catch (InvalidIndexException e) {
             // The index is at fault only if the files still are what arrived.
             throw BlockHashRepair.rehash(blockHashes, manifest, chunks, this::read, progress) ? e : changed();

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -84,6 +85,16 @@ record StagingFolder(Path path, boolean isResumed) {
         return path.resolve("untouched");
     }
 
+    private Path selection() {
+        return path.resolve("selection");
+    }
+
+    /** Makes the selection and the list of untouched files durable. */
+    void syncRecords() throws IOException {
+        SteadyFile.sync(selection());
+        SteadyFile.sync(untouched());
+    }
+
     Path spill() {
         return path.resolve("spill");
     }
@@ -103,7 +114,7 @@ record StagingFolder(Path path, boolean isResumed) {
      * @param heartbeat called now and then while files of an earlier run are looked at; may throw to cancel
      */
     void prepare(TreeIndex index, TreeSelection selection, PathFilter written, Runnable heartbeat) throws IOException {
-        Path selectionFile = path.resolve("selection");
+        Path selectionFile = selection();
         String wanted = describe(selection);
         String found = Files.exists(selectionFile)
                 ? new String(Files.readAllBytes(selectionFile), StandardCharsets.UTF_8)
@@ -111,7 +122,7 @@ record StagingFolder(Path path, boolean isResumed) {
         if (!found.equals(wanted)) {
             if (found.startsWith(selection.id() + "\n")) deleteUnselected(index, selection.filter());
             else Folders.deleteRecursively(content());
-            PrivateFiles.write(selectionFile, wanted);
+            PrivateFiles.writeUnsynced(selectionFile, wanted);
         }
         if (!index.isSingleFile()) createFolder(content());
         int count = 0;

@@ -37,7 +37,7 @@ public record UntouchedFiles(
     void save(Path file) throws IOException {
         HexFormat hex = HexFormat.of();
         String baseLine = base == null ? "" : hex.formatHex(base.toString().getBytes(StandardCharsets.UTF_8)) + "\n";
-        PrivateFiles.write(
+        PrivateFiles.writeUnsynced(
                 file, hex.formatHex(kept.toByteArray()) + "\n" + hex.formatHex(edited.toByteArray()) + "\n" + baseLine);
     }
 

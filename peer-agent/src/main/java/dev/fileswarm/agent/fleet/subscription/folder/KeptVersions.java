@@ -104,7 +104,9 @@ public final class KeptVersions {
         Changes left = complete(wanted, version, /* isLive= */ false, downloader);
         if (left.isEmpty()) {
             store.inventory().save(folder, version, /* isDurable= */ false);
-            folder.save(folder.state().with(version.in(Condition.COMPLETE)));
+            FolderRecord staged = folder.state().with(version.in(Condition.COMPLETE));
+            if (subscription.archive()) folder.save(staged);
+            else folder.saveLater(staged); // together with the switch
         }
         return left;
     }

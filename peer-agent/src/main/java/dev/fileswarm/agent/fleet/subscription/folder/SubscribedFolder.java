@@ -68,12 +68,14 @@ public final class SubscribedFolder implements AutoCloseable {
     private final FileChannel lock;
     private final StateFile stateFile;
     private FolderRecord state;
+    private FolderRecord saved;
 
     private SubscribedFolder(Path path, FileChannel lock, FolderRecord state) {
         this.path = path;
         this.lock = lock;
         this.stateFile = new StateFile(path.resolve(OWN_FOLDER), stateFile(path));
         this.state = state;
+        this.saved = state;
     }
 
     /** Opens the folder, and creates it if it is missing. Fails if it is in use, or holds another artifact. */
@@ -222,8 +224,13 @@ public final class SubscribedFolder implements AutoCloseable {
 
     /** Makes a new state durable. */
     public void save(FolderRecord next) throws IOException {
-        if (next.equals(state)) return;
-        stateFile.write(JSON.writeValueAsString(next));
+        if (!next.equals(saved)) stateFile.write(JSON.writeValueAsString(next));
+        saved = next;
+        state = next;
+    }
+
+    /** Leaves a change to the next {@link #save} or to {@link #close}. Only for what a later pass can find out again. */
+    void saveLater(FolderRecord next) {
         state = next;
     }
 
@@ -324,6 +331,8 @@ public final class SubscribedFolder implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lock.close();
+        try (lock) {
+            if (!isWiped()) save(state);
+        }
     }
 }

@@ -269,7 +269,7 @@ final class Performer implements AutoCloseable {
         try {
             if (pass != null) pass.folder().close();
         } catch (IOException e) {
-            log.warn("cannot unlock {}: {}", worker.path(), e.getMessage());
+            log.warn("cannot close {}: {}", worker.path(), e.getMessage());
         }
         pass = null;
     }

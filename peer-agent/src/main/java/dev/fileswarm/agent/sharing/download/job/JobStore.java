@@ -63,16 +63,17 @@ final class JobStore {
                 keysOf(request).filter(key -> !values.containsKey(key)).toList();
         DownloadEntry entry =
                 new DownloadEntry(request.contentId(), request.folderPath(), request.fileName(), encode(job.state()));
-        if (isPrivate) catalogue.removeDownload(request.folderPath(), request.fileName(), values, absent);
-        else catalogue.download(entry, values, absent);
+        if (isPrivate)
+            catalogue.removeDownload(request.folderPath(), request.fileName(), values, absent, needsSync(request));
+        else catalogue.download(entry, values, absent, needsSync(request));
     }
 
-    /** Writes only a change, since every write waits for the disk. */
+    /** Writes only a change, since a write may wait for the disk. */
     void saveHasData(FetchRequest request, boolean hasData) {
         String content = hasData ? request.content() : null;
         if (Objects.equals(content, get(DATA_KEY, request))) return;
-        if (content == null) catalogue.change(Map.of(), Set.of(key(DATA_KEY, request)));
-        else catalogue.value(key(DATA_KEY, request), content);
+        if (content == null) catalogue.change(Map.of(), Set.of(key(DATA_KEY, request)), needsSync(request));
+        else catalogue.change(Map.of(key(DATA_KEY, request), content), Set.of(), needsSync(request));
     }
 
     void delete(FetchRequest request) {
@@ -80,7 +81,13 @@ final class JobStore {
                 request.folderPath(),
                 request.fileName(),
                 Map.of(),
-                keysOf(request).toList());
+                keysOf(request).toList(),
+                needsSync(request));
+    }
+
+    /** After a power cut, a subscription finds its unfinished download in its own folder. */
+    private static boolean needsSync(FetchRequest request) {
+        return request.subscribedVersion().isEmpty();
     }
 
     long countDropped() {

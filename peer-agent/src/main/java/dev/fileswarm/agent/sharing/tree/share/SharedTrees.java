@@ -91,9 +91,9 @@ public final class SharedTrees implements AutoCloseable {
         return library.expect(body);
     }
 
-    /** Stores and serves a copy whose folder is complete, in place of the copies that it makes obsolete. */
+    /** Stores and serves a copy whose folder is complete and synced, in place of the copies that it makes obsolete. */
     void add(TreeCopy copy, CopyFolder copyFolder) throws IOException {
-        copyFolder.sync();
+
         withdrawals().remove(copy.tree(), Path.of(copy.path()));
         List<SharedTree> moved = movedTo(
                 Path.of(copy.path()),

@@ -180,6 +180,7 @@ public final class TreePublisher {
         folder.deletePatch();
         Optional<PatchFile> signed = trees.patchOf(version.reference());
         if (signed.isPresent()) folder.addPatch(signed.get());
+        folder.sync();
     }
 
     private static PushTarget parseTarget(String name) throws AgentException {
@@ -209,6 +210,7 @@ public final class TreePublisher {
             DiskSync.sync(source, index, PathFilter.ALL);
             Files.copy(folder.metadata().identities(), folder.snapshotIdentities());
             Files.move(source, folder.snapshot(), StandardCopyOption.ATOMIC_MOVE);
+            folder.sync();
         } catch (IOException e) {
             throw StoreException.of(e, "move the snapshot to", folder.path());
         }

@@ -110,6 +110,7 @@ public final class TreeSeeder {
             folder.writeManifest(hashes.fill(metadata));
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
+            folder.sync();
             trees.add(
                     TreeCopy.downloaded(
                             arrival.request(),

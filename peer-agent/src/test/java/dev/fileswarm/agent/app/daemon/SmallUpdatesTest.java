@@ -1,0 +1,105 @@
+package dev.fileswarm.agent.app.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.tracker.FakeTracker;
+import dev.fileswarm.protocol.rollout.State;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The budgets of an update that changes one small file. They are counted, never timed. */
+@Tag("slow")
+class SmallUpdatesTest extends SubscriberFixture {
+    @BeforeEach
+    void rollOutTwoVersions() throws Exception {
+        for (int number = 0; number < 100; number++)
+            Files.writeString(source.resolve("file-" + number), "text " + number);
+        subscribe(5, null);
+        rollOut("one");
+        rollOut("two");
+    }
+
+    @Test
+    void a_subscriber_syncs_what_a_power_cut_must_not_lose_and_nothing_else() throws Exception {
+        List<String> synced = syncsOfUpdate().stream()
+                .takeWhile(path -> !path.contains("/metadata/")) // these follow "live"
+                .toList();
+
+        assertThat(synced)
+                .hasSizeLessThanOrEqualTo(19) // 17, the cut list and the folder "lib"
+                .containsSubsequence(
+                        "homes/ben/store/catalogue.mv",
+                        "into/.fileswarm",
+                        "into/versions/STAGING/content/name",
+                        "into/versions/STAGING/content",
+                        "into/versions",
+                        "into/.fileswarm",
+                        "into",
+                        "into/.fileswarm");
+    }
+
+    @Test
+    void a_push_makes_few_requests_about_its_artifact() throws Exception {
+        int before = agents.tracker.requests().size();
+
+        push("three");
+
+        assertThat(requestsSince(before))
+                .filteredOn(request -> request.contains("/anna/app"))
+                .hasSizeBetween(1, 6);
+    }
+
+    @Test
+    void the_event_of_a_release_is_enough_to_go_live() throws Exception {
+        agents.tracker.intercept(request ->
+                request.getTarget().contains("/assignments") ? FakeTracker.problem(500, "internal", "not now") : null);
+
+        rollOut("three");
+
+        assertThat(current()).isEqualTo("three");
+    }
+
+    @Test
+    void an_outdated_event_only_causes_a_read() throws Exception {
+        Object outdated = tracker.list().getFirst();
+        rollOut("three");
+        int before = agents.tracker.requests().size();
+
+        agents.tracker.people.emit("assignment", outdated);
+
+        TestAgent.until(
+                "a read", () -> requestsSince(before).stream().anyMatch(request -> request.contains("/assignments")));
+        assertThat(ben().list().getFirst().progress().state()).isEqualTo(State.LIVE);
+        assertThat(current()).isEqualTo("three");
+    }
+
+    private List<String> requestsSince(int count) {
+        return agents.tracker.requests().stream().skip(count).toList();
+    }
+
+    /** Leaves out the periodic flush of resume data, which only a download of more than a second has. */
+    private List<String> syncsOfUpdate() throws Exception {
+        Path events = folder.resolve("syncs.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            rollOut("three");
+            recording.dump(events);
+        }
+        return RecordingFile.readAllEvents(events).stream()
+                .filter(event -> !event.getThread().getJavaName().startsWith("part-flush"))
+                .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                .map(event -> Path.of(event.getString("path")))
+                .filter(path -> path.startsWith(into) || path.startsWith(agents.home("ben")))
+                .map(path -> folder.relativize(path).toString().replaceFirst("\\.v3\\..*\\.part", "STAGING"))
+                .toList();
+    }
+}
