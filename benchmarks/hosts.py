@@ -12,7 +12,7 @@ import sys
 import time
 
 HERE = os.path.dirname(os.path.realpath(__file__))
-FILESWARM = os.path.join(HERE, "..", "fileswarm")
+FILESWARM = os.environ.get("BENCHMARK_LAUNCHER") or os.path.join(HERE, "..", "fileswarm")
 CLONE_NEWNET = 0x40000000
 LIBC = ctypes.CDLL(None, use_errno=True)
 
