@@ -41,7 +41,8 @@ final class ServerLog implements Attacher.Listener {
         if (status.wantedVersion() == null && status.liveVersion() == null) {
             once(Advice.of("waiting for a version of " + reference + ": ").and(progress.explanation()), output::note);
         } else if (progress.state() == State.FAILED) {
-            once(Advice.of(reference + ": ").and(progress.explanation()), this::say);
+            String subject = status.wantedVersion() == null ? "" : "v" + status.wantedVersion() + " is not live: ";
+            once(Advice.of(reference + ": " + subject).and(progress.explanation()), this::say);
         } else if (progress.state() == State.LIVE && isHealthy) {
             TagPattern tag = status.subscription().pattern();
             once(
