@@ -28,6 +28,7 @@ final class Scenario {
     double slowShare;
     double slowFactor = 1;
     double churnShare;
+    boolean isPatch;
     int liars;
     int stallers;
     int sites;
@@ -102,6 +103,12 @@ final class Scenario {
         sites = count;
         line = lineMbit * BYTES_PER_MBIT;
         return this;
+    }
+
+    /** The content is fetched front first, and a peer gives up soon without a source. */
+    Scenario asPatch() {
+        isPatch = true;
+        return titled(title + ", patch");
     }
 
     Scenario withoutSiteNames() {

@@ -35,6 +35,8 @@ final class Simulate {
         SETS.put("300", () -> Scenario.of(300, 256).coarse(20, 1));
         SETS.put("1000", () -> Scenario.of(1_000, 1_024).coarse(20, 4));
         SETS.put("10000", () -> Scenario.of(10_000, 1_024).chunks(1 << 20).coarse(50, 4));
+        SETS.put("patch", () -> patchFor(12));
+        SETS.put("patch50", () -> patchFor(50));
         putWithVariants("offices", Simulate::offices);
         putWithVariants("zones", Simulate::zones);
         SETS.put("3sites", () -> Scenario.of(60, 128).sites(3, 16).coarse(20, 1).titled("3 sites of 20"));
@@ -61,6 +63,11 @@ final class Simulate {
     /** Three sites of four machines, whose own uplinks are the limit. */
     static Scenario zones() {
         return Scenario.of(12, 128).rates(16, 32).sites(3, 1_000).coarse(8, 1).titled("zones");
+    }
+
+    /** The patch of a fine-tune. */
+    static Scenario patchFor(int peers) {
+        return Scenario.of(peers, 70).rates(20, 40).coarse(20, 1).asPatch();
     }
 
     private Simulate() {}

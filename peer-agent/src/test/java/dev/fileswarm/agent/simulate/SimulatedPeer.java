@@ -20,6 +20,7 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +61,8 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
 
     /** Whether the simulation ends without it. */
     boolean isFaulty;
+
+    boolean fetchesPatch;
 
     final Map<PeerName, SimulatedEnd> links = new LinkedHashMap<>();
     /** In the order of linking: an order by identity hashes would not be the same again for the same seed. */
@@ -143,7 +146,12 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
         uploads = new SimulatedUploads(this::linkCount, network::nowNanos);
         if (!held.isEmpty()) announce();
         if (held.isComplete()) return;
-        download = new SteppedDownload(this, DownloadPlan.whole(content.id(), seed), held, null, pauseNanos);
+        download = new SteppedDownload(this, plan(seed), held, null, pauseNanos);
+    }
+
+    private DownloadPlan plan(long seed) {
+        DownloadPlan whole = DownloadPlan.whole(content.id(), seed);
+        return fetchesPatch ? whole.forPatch().patience(Duration.ofSeconds(5)) : whole;
     }
 
     void goOffline() {
@@ -284,7 +292,7 @@ final class SimulatedPeer implements SimulatedEnd.Host, SteppedDownload.World {
 
     @Override
     public void followed(SimulatedEnd end, ContentId id) {
-        if (held.isComplete()) leading.followed(end, id);
+        if (held.isComplete()) leading.followed(end, id, plan(0).order());
         linked(end);
     }
 

@@ -183,6 +183,7 @@ final class Simulation {
                 scenario.delayMillis * Agenda.MILLI / 2,
                 conduct,
                 held);
+        peer.fetchesPatch = scenario.isPatch;
         network.add(peer);
         return peer;
     }

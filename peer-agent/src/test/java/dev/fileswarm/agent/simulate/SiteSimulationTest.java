@@ -25,6 +25,12 @@ class SiteSimulationTest {
     }
 
     @Test
+    void a_patch_enters_each_site_once() {
+        assertThat(Simulation.run(twoZones().asPatch(), MAX_SECONDS).siteCopies())
+                .isBetween(1.0, 1.1);
+    }
+
+    @Test
     void site_names_make_the_difference() {
         assertThat(Simulation.run(twoZones(), MAX_SECONDS).siteCopies()).isBetween(1.0, 1.1);
         assertThat(Simulation.run(twoZones().withoutSiteNames(), MAX_SECONDS).siteCopies())

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Small swarms. What must always hold is checked after every event. */
 @Tag("slow")
@@ -19,6 +20,15 @@ class SwarmSimulationTest {
         assertThat(result.duplicateShare()).isLessThan(0.01);
         assertThat(result.controlShare()).isLessThan(0.005);
         assertThat(result.seedCopies()).isLessThan(8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, 0", "50, 0", "12, 0.25"})
+    void a_patch_leaves_its_publisher_once(int peers, double leavingShare) {
+        Result result = Simulation.run(Simulate.patchFor(peers).churn(leavingShare), MAX_SECONDS);
+        assertThat(result.finishedSeconds()).hasSize(peers);
+        assertThat(result.seedCopies()).isLessThan(1.2);
+        assertThat(result.ratio()).isLessThan(1.2);
     }
 
     @Test

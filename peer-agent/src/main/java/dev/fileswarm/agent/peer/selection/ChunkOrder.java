@@ -2,6 +2,7 @@ package dev.fileswarm.agent.peer.selection;
 
 import dev.fileswarm.protocol.content.ChunkLayout;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -17,6 +18,11 @@ final class ChunkOrder {
 
     /** So that the members of a swarm seldom begin at the same run. */
     private static final int MIN_RUNS = 256;
+
+    /** A window has room for the members of a swarm to begin at different chunks. */
+    private static final int MIN_WINDOW_CHUNKS = 16;
+
+    private static final int MAX_WINDOWS = 16;
 
     private final int[] chunkAt;
     private final int[] rankOf;
@@ -52,6 +58,16 @@ final class ChunkOrder {
         int[] runs = shuffled(Math.ceilDiv(chunkCount, runChunks), seed).chunkAt;
         return new ChunkOrder(Arrays.stream(runs)
                 .flatMap(run -> IntStream.range(run * runChunks, Math.min(chunkCount, (run + 1) * runChunks)))
+                .toArray());
+    }
+
+    /** Shuffles the chunks within each of several windows, which stay in the order of the file. */
+    static ChunkOrder shuffledInWindows(int chunkCount, long seed) {
+        int windowChunks = Math.max(MIN_WINDOW_CHUNKS, Math.ceilDiv(chunkCount, MAX_WINDOWS));
+        return new ChunkOrder(Arrays.stream(shuffled(chunkCount, seed).chunkAt)
+                .boxed()
+                .sorted(Comparator.comparingInt(chunk -> chunk / windowChunks))
+                .mapToInt(Integer::intValue)
                 .toArray());
     }
 

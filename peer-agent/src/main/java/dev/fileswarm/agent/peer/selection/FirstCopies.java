@@ -56,6 +56,11 @@ public final class FirstCopies {
         this(chunkCount, ChunkOrder.shuffled(chunkCount, seed), /* isRemote= */ false);
     }
 
+    /** For followers that fetch {@link FetchOrder#FRONT_FIRST}. */
+    public static FirstCopies frontFirst(int chunkCount, long seed) {
+        return new FirstCopies(chunkCount, ChunkOrder.shuffledInWindows(chunkCount, seed), /* isRemote= */ false);
+    }
+
     /**
      * For a holder that reads from a bucket. It leads even one follower, in the order of the file, so that each object is read once whatever
      * the size of the cache. It suggests nothing while another holder supplies the followers.

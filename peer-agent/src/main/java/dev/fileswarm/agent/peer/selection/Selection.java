@@ -50,6 +50,12 @@ public final class Selection {
         return new Selection(layout, new ChunkBoard(layout, missing, false, order), limit);
     }
 
+    /** See {@link FetchOrder#FRONT_FIRST}. */
+    public static Selection frontFirst(ChunkLayout layout, ChunkSet missing, DownLimit limit, long seed) {
+        ChunkOrder order = ChunkOrder.shuffledInWindows(layout.chunkCount(), seed);
+        return new Selection(layout, new ChunkBoard(layout, missing, false, order), limit);
+    }
+
     /** Chunks in the order of the file, and none at or after {@link #lookAheadTo}. */
     public static Selection inOrder(ChunkLayout layout, ChunkSet missing, DownLimit limit) {
         ChunkOrder order = ChunkOrder.inFileOrder(layout.chunkCount());

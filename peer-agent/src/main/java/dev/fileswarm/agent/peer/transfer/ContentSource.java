@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.peer.delta.BaseContent;
+import dev.fileswarm.agent.peer.selection.FetchOrder;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -31,6 +32,11 @@ public interface ContentSource {
     /** Whether the bytes come from a store on the network, which is best read in order, and only if no disk has them. */
     default boolean isRemote() {
         return false;
+    }
+
+    /** The order in which a super-seeder suggests the chunks. */
+    default FetchOrder seedingOrder() {
+        return isRemote() ? FetchOrder.SEQUENTIAL : FetchOrder.RAREST_FIRST;
     }
 
     /** Starts to fetch remote blocks, waits briefly, and returns whether {@link #read} would be quick. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.peer.selection.FetchOrder;
 import dev.fileswarm.agent.peer.selection.FirstCopies;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
@@ -54,14 +55,16 @@ final class Leading {
         final Map<PeerName, Ear> ears = new HashMap<>();
         boolean isLed;
 
-        Swarm(ContentId content, PeerName self, boolean isRemote) {
+        Swarm(ContentId content, PeerName self, FetchOrder order) {
             // by the root alone: the hash of a whole id differs from run to run, and a simulation would not be the same
             // again
-            this.copies = isRemote
-                    ? FirstCopies.ofRemote(content.layout().chunkCount())
-                    : new FirstCopies(
-                            content.layout().chunkCount(),
-                            self.hashCode() * 31L + content.root().hashCode());
+            long seed = self.hashCode() * 31L + content.root().hashCode();
+            int chunkCount = content.layout().chunkCount();
+            this.copies = switch (order) {
+                case RAREST_FIRST -> new FirstCopies(chunkCount, seed);
+                case FRONT_FIRST -> FirstCopies.frontFirst(chunkCount, seed);
+                case SEQUENTIAL -> FirstCopies.ofRemote(chunkCount);
+            };
         }
     }
 
@@ -71,8 +74,8 @@ final class Leading {
     }
 
     /** The other side wants to know what is held of the content, of which all is here. */
-    void followed(Led link, ContentId content, boolean isRemote) {
-        Swarm swarm = swarms.computeIfAbsent(content, key -> new Swarm(key, self, isRemote));
+    void followed(Led link, ContentId content, FetchOrder order) {
+        Swarm swarm = swarms.computeIfAbsent(content, key -> new Swarm(key, self, order));
         List<Led> fresh = new ArrayList<>();
         Map<PeerName, Ear> ears = new HashMap<>();
         synchronized (swarm) {

@@ -323,7 +323,8 @@ public final class PeerPool implements AutoCloseable {
         @Override
         public void followed(PeerConnection connection, ContentId content) {
             ContentSource source = sources.find(content, connection.scopeOf(content));
-            if (source != null && source.held().isComplete()) leading.followed(connection, content, source.isRemote());
+            if (source != null && source.held().isComplete())
+                leading.followed(connection, content, source.seedingOrder());
             listener.followed(connection, content);
         }
 

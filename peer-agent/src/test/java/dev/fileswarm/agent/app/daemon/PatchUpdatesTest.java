@@ -111,7 +111,7 @@ class PatchUpdatesTest extends SubscriberFixture {
     }
 
     @Test
-    void a_dense_patch_of_several_slices_is_applied() throws Exception {
+    void a_dense_patch_of_several_windows_is_applied() throws Exception {
         byte[] bytes = TestTree.randomBytes(1, 68 << 20);
         Files.write(source.resolve("weights"), bytes);
         get(snapshot());

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.peer.selection.FetchOrder;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
@@ -25,8 +26,8 @@ public final class SimulatedLeading {
         });
     }
 
-    public void followed(SimulatedEnd end, ContentId content) {
-        leading.followed(end, content, /* isRemote= */ false);
+    public void followed(SimulatedEnd end, ContentId content, FetchOrder order) {
+        leading.followed(end, content, order);
     }
 
     public void unfollowed(SimulatedEnd end, ContentId content) {

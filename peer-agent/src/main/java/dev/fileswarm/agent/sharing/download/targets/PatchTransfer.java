@@ -3,17 +3,18 @@ package dev.fileswarm.agent.sharing.download.targets;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.PlainFiles;
-import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.peer.delta.BaseContent;
 import dev.fileswarm.agent.peer.delta.ZstdLibrary;
 import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.FetchHandle;
 import dev.fileswarm.agent.service.FetchOptions;
 import dev.fileswarm.agent.service.HashingEvents;
 import dev.fileswarm.agent.sharing.tree.share.PatchFile;
+import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
+import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
-import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.tree.patch.PatchFill;
 import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
@@ -26,11 +27,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,11 +44,6 @@ final class PatchTransfer implements AutoCloseable {
 
     private static final long SOURCE_TIMEOUT_SECONDS = 5;
 
-    /** One slice is applied while the next is fetched. Within a slice the rarest chunks come first, so that receivers can trade. */
-    private static final int MAX_SLICES = 16;
-
-    private static final long MIN_SLICE_BYTES = 16 << 20;
-
     private final TreeDownload download;
     private final Transfers transfers;
     private final TreeIndexes indexes;
@@ -58,8 +51,8 @@ final class PatchTransfer implements AutoCloseable {
     private final AgentListener listener;
     private final HashingEvents progress;
 
-    private @Nullable PartFile patch;
-    private Library.@Nullable Registration served;
+    private @Nullable SideFetch fetch;
+    private volatile boolean isApplying;
     private long wireBytes;
 
     PatchTransfer(
@@ -91,13 +84,18 @@ final class PatchTransfer implements AutoCloseable {
                 download.options().transport());
         ContentQueue.Purpose purpose = new ContentQueue.Purpose.Saving(
                 "the patch of " + download.tree().reference());
-        try (ContentQueue.Turn _ = transfers.reserve(content, purpose, options, MetadataPhase.of(job), _ -> {})) {
-            PartFile part = open(content, body, missingBytes);
+        try {
+            SideFetch patch = new SideFetch(transfers, content, purpose, options, job, _ -> {});
+            fetch = patch;
+            Path file = indexes.fileOfPatch(download.scoped(content));
+            requireRoom(Objects.requireNonNull(file.getParent()), content, body, missingBytes);
+            PartFile part = patch.open(file, download.scoped(content));
+            patch.serve();
             BaseContent arrived =
                     new BaseContent(content, ChunkSet.all(content.layout().chunkCount()), part::read);
             fetchAndApply(
-                    part,
-                    options,
+                    patch,
+                    Plans.of(options, content).forPatch(),
                     new PatchFill(
                             arrived::read,
                             content.sizeBytes(),
@@ -105,7 +103,7 @@ final class PatchTransfer implements AutoCloseable {
                             body,
                             wanted,
                             progress.as(StepProgress.APPLYING_PATCH)));
-            part.finish(/* force= */ true);
+
         } catch (AgentException | IOException e) {
             log.info("The patch of {} was not used: {}", download.tree().reference(), e.getMessage());
             listener.on(new AgentEvent.Note("continuing without the version's patch: " + e.getMessage()));
@@ -114,71 +112,67 @@ final class PatchTransfer implements AutoCloseable {
     }
 
     /** The patch must neither fill the home, nor take the room that the body needs. */
-    private PartFile open(ContentId content, PartFile body, long missingBytes) throws IOException {
-        Path file = indexes.fileOfPatch(download.scoped(content));
-        Path folder = Objects.requireNonNull(file.getParent());
+    private static void requireRoom(Path folder, ContentId content, PartFile body, long missingBytes)
+            throws IOException {
         boolean sharesDisk = Files.getAttribute(folder, "unix:dev")
                 .equals(Files.getAttribute(
                         Objects.requireNonNull(body.partPath().getParent()), "unix:dev"));
         PlainFiles.requireRoom(folder, 2 * content.sizeBytes() + (sharesDisk ? missingBytes : 0));
-        PartFile opened = PartFile.open(
-                folder, file.getFileName().toString(), download.scoped(content), HashProgress.NONE, Umask.NONE);
-        patch = opened;
-        served = transfers.library().serve(Hold.of(opened));
-        return opened;
     }
 
-    private void fetchAndApply(PartFile part, FetchOptions options, PatchFill fill)
+    /** Applies the front of the patch while the rest arrives. */
+    private void fetchAndApply(SideFetch patch, DownloadPlan plan, PatchFill fill)
             throws AgentException, IOException, InterruptedException {
-        ChunkLayout layout = part.content().layout();
-        int sliceChunks =
-                Math.ceilDiv(layout.chunkCount(), Math.clamp(layout.sizeBytes() / MIN_SLICE_BYTES, 1, MAX_SLICES));
-        Future<?> applying = CompletableFuture.completedFuture(null);
-        try (ExecutorService applier = Executors.newVirtualThreadPerTaskExecutor()) {
-            try {
-                for (int first = 0; first < layout.chunkCount(); first += sliceChunks) {
-                    int end = first + sliceChunks;
-                    ChunkSet prefix = ChunkSet.all(layout.chunkCount()).filter(chunk -> chunk.value() < end);
-                    wireBytes += transfers
-                            .run(
-                                    Plans.of(options, part.content()).chunks(prefix),
-                                    part,
-                                    new DownloadTarget.InPlace(),
-                                    MetadataPhase.of(job),
-                                    progressOf(part, applying))
-                            .wireBytes();
-                    await(applying);
-                    job.dataArrived();
-                    applying = applier.submit(() -> {
-                        fill.applyUpTo(layout.lengthOf(prefix));
-                        return null;
-                    });
-                }
-                await(applying);
+        Semaphore changes = new Semaphore(0);
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        FetchHandle<DownloadSummary> fetching = FetchHandle.start("patch", progressOf(plan.content()), events -> {
+            try (Library.Registration _ = transfers.library().watch(plan.content(), changes::release)) {
+                return patch.run(plan, new DownloadTarget.InPlace(), events);
             } finally {
-                applying.cancel(/* mayInterruptIfRunning= */ true);
+                hasEnded.set(true);
+                changes.release();
             }
+        });
+        try {
+            long appliedBytes = 0;
+            for (boolean isLast = false; !isLast; ) {
+                changes.acquire();
+                changes.drainPermits();
+                isLast = hasEnded.get();
+                long arrivedBytes = lengthOfFront(patch.part());
+                if (arrivedBytes > appliedBytes) apply(fill, arrivedBytes);
+                appliedBytes = arrivedBytes;
+            }
+            wireBytes = fetching.await().wireBytes();
+        } finally {
+            fetching.cancelAndWait();
         }
     }
 
+    /** The bytes before the first missing chunk. */
+    private static long lengthOfFront(PartFile part) {
+        ChunkLayout layout = part.content().layout();
+        ChunkSet missing = ChunkSet.all(layout.chunkCount());
+        missing.removeAll(part.held());
+        return missing.stream().findFirst().map(layout::chunkOffset).orElse(layout.sizeBytes());
+    }
+
+    private void apply(PatchFill fill, long arrivedBytes) throws IOException, InterruptedException {
+        job.dataArrived();
+        isApplying = true;
+        fill.applyUpTo(arrivedBytes);
+        isApplying = false;
+    }
+
     /** Shows the fetch only while nothing is being applied. It never throws, since that would leave the engine running. */
-    private AgentListener progressOf(PartFile part, Future<?> applying) {
+    private AgentListener progressOf(ContentId patch) {
         HashProgress fetching =
                 new HashingEvents(download.tree().reference(), listener).as(StepProgress.FETCHING_PATCH);
         return event -> {
             if (event instanceof AgentEvent.Imported) listener.on(event);
-            if (event instanceof AgentEvent.Progress fetched && applying.isDone())
-                fetching.hashed(fetched.bytes(), part.content().sizeBytes());
+            if (event instanceof AgentEvent.Progress fetched && !isApplying)
+                fetching.hashed(fetched.bytes(), patch.sizeBytes());
         };
-    }
-
-    private static void await(Future<?> task) throws IOException, InterruptedException {
-        try {
-            task.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException cause) throw cause;
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
-        }
     }
 
     long wireBytes() {
@@ -187,23 +181,20 @@ final class PatchTransfer implements AutoCloseable {
 
     /** The patch if all of it was applied, for the new copy to keep. */
     Optional<PatchFile> file() {
-        return Optional.ofNullable(patch)
-                .map(part -> new PatchFile(part.finalPath(), part.manifest().orElseThrow()));
+        return Optional.ofNullable(fetch)
+                .map(SideFetch::part)
+                .map(part -> new PatchFile(part.partPath(), part.manifest().orElseThrow()));
     }
 
     /** Deletes the fetched patch. A copy that keeps it has a link of its own. */
     @Override
     public void close() {
-        if (served != null) served.close();
-        served = null;
-        try (PartFile part = patch) {
-            if (part == null) return;
-            if (part.isFinished()) Files.deleteIfExists(part.finalPath());
-            else part.discard();
+        try {
+            if (fetch != null) fetch.close();
         } catch (IOException e) {
             log.warn("cannot delete the patch of {}: {}", download.tree().reference(), e.getMessage());
         } finally {
-            patch = null;
+            fetch = null;
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.peer.selection.FetchOrder;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.protocol.content.BlockRun;
@@ -29,17 +30,23 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataSource implements ContentSource {
     private final ContentId content;
     private final Path file;
+    private final FetchOrder order;
 
     @GuardedBy("this")
     private @Nullable Manifest manifest;
 
     public MetadataSource(ContentId content, Path file) {
+        this(content, file, FetchOrder.RAREST_FIRST);
+    }
+
+    private MetadataSource(ContentId content, Path file, FetchOrder order) {
         this.content = content;
         this.file = file;
+        this.order = order;
     }
 
     MetadataSource(PatchFile patch) {
-        this(patch.manifest().content(), patch.file());
+        this(patch.manifest().content(), patch.file(), FetchOrder.FRONT_FIRST);
         this.manifest = patch.manifest();
     }
 
@@ -75,6 +82,11 @@ public final class MetadataSource implements ContentSource {
     @Override
     public ContentId content() {
         return content;
+    }
+
+    @Override
+    public FetchOrder seedingOrder() {
+        return order;
     }
 
     @Override

@@ -79,9 +79,11 @@ final class Download {
         this.nextRoomNanos = nowNanos;
         this.lastActiveNanos = nowNanos;
         this.waitingSinceNanos = nowNanos;
-        this.selection = plan.isInOrder()
-                ? Selection.inOrder(layout, chunks.missing(), plan.limit())
-                : Selection.rarestFirst(layout, chunks.missing(), plan.limit(), plan.seed());
+        this.selection = switch (plan.order()) {
+            case RAREST_FIRST -> Selection.rarestFirst(layout, chunks.missing(), plan.limit(), plan.seed());
+            case FRONT_FIRST -> Selection.frontFirst(layout, chunks.missing(), plan.limit(), plan.seed());
+            case SEQUENTIAL -> Selection.inOrder(layout, chunks.missing(), plan.limit());
+        };
         this.sources = new Sources(plan.onlyFrom(), plan.seed(), nowNanos);
         this.manifestFetch = new ManifestFetch(plan.content(), manifest, () -> --lastHashAsk);
         this.badChunks = new BadChunks(() -> --lastHashAsk);
@@ -249,9 +251,14 @@ final class Download {
             if (target == DownloadState.WAITING_FOR_SOURCES) beginToWait(nowNanos);
         }
         if (target != DownloadState.WAITING_FOR_SOURCES || plan.patience().isEmpty()) return;
-        if (nowNanos - waitingSinceNanos > plan.patience().get().toNanos()) {
+        long overdueNanos = nowNanos - waitingSinceNanos - plan.patience().get().toNanos();
+        if (overdueNanos > 0 && (overdueNanos > plan.busyGrace().toNanos() || !hasBusyHolder(nowNanos))) {
             end(new DownloadEnd.Failed(FailureReason.NO_SOURCE, "gave up: " + account.whyGivenUp()));
         }
+    }
+
+    private boolean hasBusyHolder(long nowNanos) {
+        return selection.queues(nowNanos).stream().anyMatch(queue -> queue.isUseful() && queue.isBusy());
     }
 
     private void beginToWait(long nowNanos) {

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole swarms in virtual time: the real selection and download code, scripted peers, seeded. */
 @Tag("slow")
@@ -438,6 +439,23 @@ class DownloadSwarmTest {
         assertThat(download.end).isInstanceOf(DownloadEnd.Streamed.class);
         swarm.printFigures("in order to a reader of 4 MiB/s", download, 4 * MIB);
         assertThat(download.endNanos / 1e9).isLessThan(1.1 * 256 / 4 + 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, true", "100, false"})
+    void a_patch_waits_for_a_busy_holder_but_not_for_ever(int busySeconds, boolean arrives) {
+        VirtualSwarm swarm = new VirtualSwarm(ChunkLayout.standard(4 * MIB), 1);
+        ScriptedPeer holder = swarm.holder("busy", 5 * MIB, 5);
+        holder.busyAnswers = Integer.MAX_VALUE;
+        holder.busyMillis = 10_000;
+        SimulatedDownload download =
+                swarm.download(swarm.plan().patience(Duration.ofSeconds(5)).forPatch());
+
+        swarm.runFor(busySeconds * 1_000L);
+        holder.busyAnswers = 0;
+        swarm.runToEnd(download, 200);
+
+        assertThat(download.end instanceof DownloadEnd.Finished).isEqualTo(arrives);
     }
 
     @Test

@@ -35,6 +35,7 @@ final class ScriptedPeer {
     boolean liesAboutHashes;
     boolean keepsHashesToItself;
     int busyAnswers;
+    int busyMillis = 500;
     RefuseReason refusal;
     BiPredicate<Integer, Integer> spoils = (chunk, block) -> false;
     private boolean isSending;
@@ -105,7 +106,7 @@ final class ScriptedPeer {
                 tell(download, link, new DownloadEvent.Refused(name, ask, RefuseReason.NOT_HELD, ""));
             } else if (busyAnswers > 0) {
                 busyAnswers--;
-                tell(download, link, new DownloadEvent.Busy(name, ask, 500));
+                tell(download, link, new DownloadEvent.Busy(name, ask, busyMillis));
             } else {
                 uploads.add(new Upload(download, link, ask, run));
                 send();
