@@ -114,11 +114,6 @@ public final class BlockHashFile implements Closeable {
         return tree.finish();
     }
 
-    /** Forces the hashes to the storage device. */
-    public void sync() throws IOException {
-        file.sync();
-    }
-
     @Override
     public void close() throws IOException {
         file.close();

@@ -71,13 +71,6 @@ public final class IndexWriter implements Closeable {
         }
     }
 
-    /** Forces the finished index to the storage device. */
-    public void sync() throws IOException {
-        try (PositionalFile written = PositionalFile.open(file)) {
-            written.sync();
-        }
-    }
-
     @Override
     public void close() throws IOException {
         out.close();

@@ -125,6 +125,18 @@ class PatchUpdatesTest extends SubscriberFixture {
     }
 
     @Test
+    void a_training_step_has_no_cut_list_and_its_weights_are_not_read_again_for_one() throws Exception {
+        assertThat(step().version().attributes()).containsKey("cuts");
+        assertThat(step().version().attributes()).containsKey("patch").doesNotContainKey("cuts");
+
+        Files.writeString(source.resolve("lib/code"), "other code");
+        assertThat(snapshot().bytesRead()).isLessThan(FEW_BYTES);
+
+        writeShards("abXcd");
+        assertThat(snapshot().version().attributes()).containsKey("cuts");
+    }
+
+    @Test
     void a_subscriber_serves_the_patch_after_a_restart_and_deletes_it_with_its_version() throws Exception {
         subscribe(1, null);
         agents.agent("carla").fetch(request(step().version(), target), NOBODY);

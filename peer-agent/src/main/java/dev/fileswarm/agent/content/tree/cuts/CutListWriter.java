@@ -87,7 +87,7 @@ public final class CutListWriter implements Closeable {
         return false;
     }
 
-    /** Writes the list once all spans are recorded, and returns its id. A tree without large files has none. */
+    /** Writes the list once all spans are recorded, and returns its id. Without any span there is no list. */
     public Optional<ContentId> finish(TreeIndex index) throws IOException {
         if (Files.size(draftFile) == 0) return Optional.empty();
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(draftFile)));

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.Segment;
@@ -102,6 +103,17 @@ final class PreviousScan implements Closeable {
         for (int number : keyless.stream().limit(LikelySecrets.MAX_PROBED_FILES).toArray())
             identities.get(number).ifPresent(files::add);
         return files;
+    }
+
+    /** Whether that scan made no cut list, and no large file has changed since. Making one now would be the only reason to read them. */
+    boolean hasLeftUncut(TreeIndex draft, SourceFiles files) throws IOException {
+        if (Files.exists(cutList)) return false;
+        for (EntryPair pair : EntryPair.of(index.largeFiles(), draft.largeFiles())) {
+            if (pair.next() instanceof TreeEntry.File file
+                    && !(pair.former() instanceof TreeEntry.File earlier && isUnchanged(earlier, file, files)))
+                return false;
+        }
+        return true;
     }
 
     /** The earlier segment with the same files, all unchanged. Segments must be asked for in order, by one thread at a time. */

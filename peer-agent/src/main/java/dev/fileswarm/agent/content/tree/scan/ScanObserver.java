@@ -17,6 +17,11 @@ public interface ScanObserver {
      */
     default void begin(TreeIndex draft, BlockReader body) throws IOException, InterruptedException {}
 
+    /** Whether {@link #begin} has found that next to no block is as in the former version. A cut list would then save nothing. */
+    default boolean expectsDenseChange() {
+        return false;
+    }
+
     /** Is called on several threads, in any order, but not for holes or for files that the scan need not read. */
     default void read(TreeEntry.File file, long offset, ByteBuffer bytes) {}
 }

@@ -46,7 +46,7 @@ public final class TreeScanner {
     }
 
     /**
-     * Scans the source, and writes and syncs its metadata. A failed scan leaves no file in {@code into}.
+     * Scans the source, and writes its metadata. A failed scan leaves no file in {@code into}.
      *
      * @param previous an earlier scan in another folder, whose unchanged segments are not read again
      * @throws ScanException if the source is at fault
@@ -59,7 +59,7 @@ public final class TreeScanner {
     }
 
     /**
-     * As {@link #scan}, and writes the cut list and a snapshot from the same read. The caller syncs both, or deletes the snapshot after a
+     * As {@link #scan}, and writes the cut list and a snapshot from the same read. The caller syncs everything, or deletes the snapshot after a
      * failure.
      */
     public static ScanResult scanForPush(
@@ -149,13 +149,15 @@ public final class TreeScanner {
                 into.writeMapped(mapped);
                 SourceFiles files = new SourceFiles(source, identities, mapped);
                 options.observer().begin(draft, files.bodyOf(draft));
-                ScanOutputs outputs = new ScanOutputs(blockHashes, fileRoots, cuts, snapshot, options.observer());
+                boolean skipsCuts = options.observer().expectsDenseChange()
+                        || (previous != null && previous.hasLeftUncut(draft, files));
+                ScanOutputs outputs =
+                        new ScanOutputs(blockHashes, fileRoots, skipsCuts ? null : cuts, snapshot, options.observer());
                 BodyHashing pass = new BodyHashing(draft, files, outputs, previous, progress);
                 long bytesRead = snapshot == null ? pass.run() : snapshot.write(draft, pass);
                 ContentId cutList = cuts == null ? null : cuts.finish(draft).orElse(null);
                 Manifest manifest = blockHashes.computeManifest(draft.body().layout(), progress.as("indexing"));
-                identities.sync();
-                blockHashes.sync();
+
                 writeIndex(draft, files, fileRoots, manifest.content().root());
                 return new ScanResult(
                         TreeId.of(into.index()),
@@ -185,7 +187,6 @@ public final class TreeScanner {
                 }
             });
             index.finish(bodyRoot);
-            index.sync();
         }
     }
 

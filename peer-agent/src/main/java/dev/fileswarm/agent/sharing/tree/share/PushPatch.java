@@ -47,6 +47,7 @@ final class PushPatch implements ScanObserver, Closeable {
     private long baseNumber;
     private @Nullable PatchWriter writer;
     private boolean isExpected;
+    private boolean isDense;
     private volatile @Nullable String problem;
 
     PushPatch(PatchBases bases, PushRequest request, Optional<String> salt, CopyFolder folder, HashProgress progress) {
@@ -94,6 +95,7 @@ final class PushPatch implements ScanObserver, Closeable {
         long spareBytes = Files.getFileStore(folder.path()).getUsableSpace()
                 - (request.snapshot() && !request.move() ? draft.totalFileBytes() : 0);
         writer = new PatchWriter(plan, draftFile, spareBytes / 2);
+        isDense = plan.isDense();
         return null;
     }
 
@@ -107,6 +109,11 @@ final class PushPatch implements ScanObserver, Closeable {
         return plan.pathWithoutBase()
                 .map(path -> name + " has no file with a name or size like that of " + TreePaths.quote(path))
                 .orElse("a sample found few changed values in the files that " + name + " also has");
+    }
+
+    @Override
+    public boolean expectsDenseChange() {
+        return isDense;
     }
 
     @Override

@@ -34,6 +34,9 @@ public final class PatchPlan {
     /** The base must save this much more than compression alone would. */
     private static final double MAX_RATIO = 0.9;
 
+    /** Leaves room for a tokenizer beside the weights. */
+    private static final double MIN_DENSE_SHARE = 0.95;
+
     /** A data set of unrelated or unchanged files is not sampled to its end. */
     private static final int MAX_UNRELATED_FILES = 32;
 
@@ -47,6 +50,7 @@ public final class PatchPlan {
     private final Map<Integer, Integer> widths = new HashMap<>();
 
     private long coveredBytes;
+    private long denseBytes;
     private int unrelatedFiles;
     private boolean isBaseEdited;
     private @Nullable String pathWithoutBase;
@@ -82,6 +86,7 @@ public final class PatchPlan {
                     file.number(),
                     Collections.min(Differences.WIDTHS, Comparator.comparingInt(width -> samples.bytesByWidth[width])));
             coveredBytes += file.sizeBytes();
+            if (samples.similar == count) denseBytes += file.sizeBytes();
         }
     }
 
@@ -115,6 +120,11 @@ public final class PatchPlan {
 
     public boolean pays() {
         return coveredBytes >= MIN_BYTES;
+    }
+
+    /** Whether nearly all bytes are in covered files of which every sample has changed, as after a training step. */
+    public boolean isDense() {
+        return denseBytes >= MIN_DENSE_SHARE * bodyBytes;
     }
 
     public boolean isBaseEdited() {
