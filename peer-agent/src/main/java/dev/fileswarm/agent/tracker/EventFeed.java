@@ -189,7 +189,7 @@ public final class EventFeed implements PresenceListener, AutoCloseable {
         if (isClosed) return;
         if (event instanceof FeedEvent.Opened stream) opened(stream);
         if (event instanceof FeedEvent.RolloutChanged rollout) {
-            watches.changed(rollout.owner(), rollout.name());
+            watches.changed(rollout);
             checkWatched();
         }
         for (FeedListener listener : listeners) Supervisor.runOnce(() -> listener.on(event));

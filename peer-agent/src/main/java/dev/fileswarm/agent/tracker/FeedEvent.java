@@ -47,8 +47,8 @@ public sealed interface FeedEvent {
     /** The assignment for one of this peer's subscriptions has changed. */
     record Assigned(Assignment assignment) implements FeedEvent {}
 
-    /** A rollout or an archive of a watched artifact has changed. */
-    record RolloutChanged(PeerName owner, ArtifactName name) implements FeedEvent {
+    /** A rollout or an archive of a watched artifact has changed. The rollout is null for an archive. */
+    record RolloutChanged(PeerName owner, ArtifactName name, Rollout rollout) implements FeedEvent {
         public RolloutChanged {
             Required.field("owner", owner);
             Required.field("name", name);

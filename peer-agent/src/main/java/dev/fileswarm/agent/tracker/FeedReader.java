@@ -16,7 +16,8 @@ final class FeedReader extends EventSourceListener {
     private static final JavaType OFFLINE = Json.type(FeedEvent.PeerOffline.class);
     private static final JavaType OFFERS = Json.type(FeedEvent.OffersChanged.class);
     private static final JavaType INTRODUCED = Json.type(FeedEvent.Introduced.class);
-    private static final JavaType ROLLOUT = Json.type(FeedEvent.RolloutChanged.class);
+    private static final JavaType ROLLOUT = Json.type(Rollout.class);
+    private static final JavaType ARCHIVES = Json.type(FeedEvent.RolloutChanged.class);
     private static final JavaType ASSIGNMENT = Json.type(Assignment.class);
     private static final JavaType READY = Json.type(Ready.class);
     private static final JavaType REASON = Json.type(Reason.class);
@@ -95,7 +96,11 @@ final class FeedReader extends EventSourceListener {
                     case "offers" -> FeedReader.<FeedEvent.OffersChanged>parse(data, OFFERS);
                     case "message" -> new FeedEvent.MessageWaiting();
                     case "assignment" -> new FeedEvent.Assigned(parse(data, ASSIGNMENT));
-                    case "rollout", "archives" -> FeedReader.<FeedEvent.RolloutChanged>parse(data, ROLLOUT);
+                    case "rollout" -> {
+                        Rollout rollout = parse(data, ROLLOUT);
+                        yield new FeedEvent.RolloutChanged(rollout.owner(), rollout.name(), rollout);
+                    }
+                    case "archives" -> FeedReader.<FeedEvent.RolloutChanged>parse(data, ARCHIVES);
                     case "readers" -> new FeedEvent.ReadersChanged();
                     case "introduction" -> FeedReader.<FeedEvent.Introduced>parse(data, INTRODUCED);
                     case "dial-back" -> new FeedEvent.DialBack(parse(data, PEER));

@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The artifacts whose rollouts the event stream reports, and the threads that wait for those events. Changing the artifacts reopens
@@ -32,6 +34,7 @@ public final class RolloutWatches {
     private static final class Entry {
         private final ChangeSignal changes = new ChangeSignal();
         private volatile boolean isStreaming;
+        private volatile @Nullable Rollout announced;
         private int watches;
         private long releasedNanos;
     }
@@ -75,10 +78,11 @@ public final class RolloutWatches {
         return Set.copyOf(entries.keySet());
     }
 
-    synchronized void changed(PeerName owner, ArtifactName name) {
-        Entry entry = entries.get(key(owner, name));
+    synchronized void changed(FeedEvent.RolloutChanged event) {
+        Entry entry = entries.get(key(event.owner(), event.name()));
         if (entry == null) return;
         entry.isStreaming = true;
+        entry.announced = event.rollout();
         entry.changes.signal();
     }
 
@@ -116,6 +120,11 @@ public final class RolloutWatches {
             long before = seen;
             seen = entry.changes.await(seen, timeout);
             return seen != before;
+        }
+
+        /** The rollout in the last event, of any tag. It may be outdated. */
+        public Optional<Rollout> announced() {
+            return Optional.ofNullable(entry.announced);
         }
 
         @Override

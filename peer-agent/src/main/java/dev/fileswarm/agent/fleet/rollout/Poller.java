@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.rollout;
 
 import dev.fileswarm.agent.service.WaitLimit;
+import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.TrackerException;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class Poller {
     private final WaitLimit.Deadline deadline;
     private final long startNanos = System.nanoTime();
     private boolean trackerDown;
+    private boolean wasWoken;
 
     Poller(
             Rollouts.Tracker tracker,
@@ -74,8 +76,13 @@ final class Poller {
         // A large fleet sends events all the time, and they must not raise the rate of reads.
         long restMillis = Math.min(dueMillis, subscribers * MILLIS_PER_SUBSCRIBER);
         Thread.sleep(restMillis);
-        events.await(Duration.ofMillis(dueMillis - restMillis));
+        wasWoken = events.await(Duration.ofMillis(dueMillis - restMillis));
         return true;
+    }
+
+    /** The rollout in the event that has ended the last wait. */
+    Optional<Rollout> announced() {
+        return events.announced().filter(_ -> wasWoken);
     }
 
     WaitLimit.Deadline deadline() {

@@ -79,11 +79,11 @@ final class Watch {
 
     private WatchResult awaitLive() throws IOException, InterruptedException {
         do {
+            if (poller.announced().filter(this::isUneventful).isPresent()) continue;
             Rollout rollout = readRollout().orElse(null);
             if (rollout == null || rollout.counter() < request.counter()) continue;
             if (rollout.counter() > request.counter()) return new WatchResult.Superseded(rollout);
             if (rollout.soaking()) poller.deadline().progressed();
-            if (isUneventful(rollout)) continue;
             RolloutSnapshot snapshot = show(rollout).orElse(null);
             if (snapshot == null) continue;
             if (isReached(snapshot)) {
@@ -100,7 +100,7 @@ final class Watch {
         return new WatchResult.TimedOut(last, missing(last));
     }
 
-    /** Whether the counts alone show that the wait goes on. The list of subscribers is then not read for each one that goes live. */
+    /** Whether an event shows that the wait goes on. The tracker is then not asked for each subscriber that goes live. */
     private boolean isUneventful(Rollout rollout) {
         boolean needsAll =
                 request.requirement() instanceof Requirement.All || request.requirement() instanceof Requirement.Online;
@@ -108,7 +108,7 @@ final class Watch {
                 && isListFresh()
                 && last != null
                 && last.rollout().released()
-                && rollout.counts().live() > last.rollout().counts().live()
+                && rollout.counter() == request.counter()
                 && !rollout.complete()
                 && !rollout.failed();
     }
