@@ -255,7 +255,8 @@ class Agents:
         return os.path.join(self.work, f"home-{host}")
 
     def on(self, host, *words):
-        return ["ip", "netns", "exec", self.network.name(host), self.launchers.get(host, FILESWARM), "--home", self.home(host), *words]
+        # "ip netns exec" would give each command a mount namespace of its own, as if it ran in another container than its agent.
+        return ["nsenter", f"--net=/run/netns/{self.network.name(host)}", self.launchers.get(host, FILESWARM), "--home", self.home(host), *words]
 
     def launch(self, host):
         with open(os.path.join(self.work, f"agent-{host}.log"), "a") as log:
