@@ -34,7 +34,9 @@ class SmallUpdatesTest extends SubscriberFixture {
                 .toList();
 
         assertThat(synced)
-                .hasSizeLessThanOrEqualTo(19) // 17, the cut list and the folder "lib"
+                .filteredOn(path -> !path.endsWith("catalogue.mv")) // periodic tasks also write it
+                .hasSizeLessThanOrEqualTo(18);
+        assertThat(synced)
                 .containsSubsequence(
                         "homes/ben/store/catalogue.mv",
                         "into/.fileswarm",
@@ -95,6 +97,9 @@ class SmallUpdatesTest extends SubscriberFixture {
             recording.dump(events);
         }
         return RecordingFile.readAllEvents(events).stream()
+                // JUnit records events of its own, and other tests run in this process.
+                .filter(event -> event.getEventType().getName().equals("jdk.FileForce"))
+                .filter(event -> String.valueOf(event.getString("path")).startsWith(folder.toString()))
                 .filter(event -> !event.getThread().getJavaName().startsWith("part-flush"))
                 .sorted(Comparator.comparing(RecordedEvent::getStartTime))
                 .map(event -> Path.of(event.getString("path")))

@@ -103,7 +103,6 @@ final class PatchTransfer implements AutoCloseable {
                             body,
                             wanted,
                             progress.as(StepProgress.APPLYING_PATCH)));
-
         } catch (AgentException | IOException e) {
             log.info("The patch of {} was not used: {}", download.tree().reference(), e.getMessage());
             listener.on(new AgentEvent.Note("continuing without the version's patch: " + e.getMessage()));
