@@ -55,7 +55,7 @@ public record PathExpansion(Path userHome, Path workingFolder) {
                 .toList();
     }
 
-    /** A name that exists as written, such as {@code a[1].txt}, is no pattern. */
+    /** If a file has exactly this name, such as {@code a[1].txt}, the name is not expanded. */
     private Stream<String> names(String parent, String part) {
         Optional<NamePattern> pattern = NamePattern.parse(part);
         if (pattern.isEmpty() || file(parent + part).exists()) return Stream.of(part);

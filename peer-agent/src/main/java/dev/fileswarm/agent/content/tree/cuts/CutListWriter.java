@@ -87,7 +87,7 @@ public final class CutListWriter implements Closeable {
         return false;
     }
 
-    /** Writes the list once all spans are recorded, and returns its id. Without any span there is no list. */
+    /** Writes the list once all spans are recorded, and returns its id. Returns empty if no span was recorded. */
     public Optional<ContentId> finish(TreeIndex index) throws IOException {
         if (Files.size(draftFile) == 0) return Optional.empty();
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(draftFile)));
