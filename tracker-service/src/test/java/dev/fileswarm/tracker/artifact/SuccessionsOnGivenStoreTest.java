@@ -2,12 +2,13 @@ package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestTracker;
+import java.util.Map;
 
 /** The same tests on MongoDB or FerretDB. */
 @OnGivenStore
 class SuccessionsOnGivenStoreTest extends SuccessionsTest {
     @Override
-    TestTracker tracker() {
-        return TestTracker.sharedOnGivenStore();
+    TestTracker start() {
+        return TestTracker.startOnGivenStore(Map.of());
     }
 }

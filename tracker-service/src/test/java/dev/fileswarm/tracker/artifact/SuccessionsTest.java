@@ -20,19 +20,30 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import tools.jackson.databind.JsonNode;
 
-/** Changes of an owner's key, and what the operator can do without the owner, over the wire. */
+/**
+ * Changes of an owner's key, and what the operator can do without the owner, over the wire. The tracker is not shared, because
+ * these tests inject failures and compare epochs, which a change to any member's groups raises.
+ */
 @Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SuccessionsTest {
+    @AutoClose
+    private TestTracker tracker;
+
     private TestPeer ann;
     private TestPeer next;
     private TestPeer ben;
@@ -40,8 +51,19 @@ class SuccessionsTest {
     private String model;
     private TestInvitation invitation;
 
-    TestTracker tracker() {
-        return TestTracker.shared();
+    TestTracker start() {
+        return TestTracker.start(Map.of());
+    }
+
+    /** A timed sweep could take a failure that is meant for a request, or complete a change at the same time. */
+    @BeforeAll
+    void startWithoutTimedSweeps() {
+        tracker = start();
+        assertThat(tracker.bean(ScheduledTaskHolder.class).getScheduledTasks())
+                .filteredOn(task -> task.toString().equals(Successions.class.getName() + ".sweep"))
+                .singleElement()
+                .actual()
+                .cancel();
     }
 
     @BeforeEach
@@ -97,10 +119,10 @@ class SuccessionsTest {
     @Test
     void a_refused_request_changes_nothing() {
         post(with("joinSecret", "wrong")).isProblem(403, "join-secret-wrong");
-        post(with("joinSecret", TestInvitation.create(tracker()).secret())).isProblem(403, "not-allowed");
+        post(with("joinSecret", TestInvitation.create(tracker).secret())).isProblem(403, "not-allowed");
         post(with(
                         "joinSecret",
-                        TestInvitation.create(tracker(), "replaces", ben.name()).secret()))
+                        TestInvitation.create(tracker, "replaces", ben.name()).secret()))
                 .isProblem(403, "not-allowed");
         post(with("formerKey", ben.key())).names("formerKey");
         post(with("signature", next.sign("other"))).isProblem(403, "bad-signature");
@@ -149,7 +171,7 @@ class SuccessionsTest {
                 event -> event instanceof PeerEvent.KeyRetired retired
                         && retired.name().value().equals(ann.name()),
                 request);
-        tracker().bean(Successions.class).sweep();
+        tracker.bean(Successions.class).sweep();
         assertThat(auditedChanges()).isEmpty();
 
         ann.signIn(0, 0).isProblem(403, "banned");
@@ -164,10 +186,15 @@ class SuccessionsTest {
         makePrivate();
         Map<String, Object> request = request();
         AtomicLong atFailure = new AtomicLong();
-        failAt(event -> event instanceof ReadersChanged && hasNewKey() && atFailure.compareAndSet(0, epoch()), request);
+        failAt(
+                event -> event instanceof ReadersChanged changed
+                        && changed.artifact().owner().value().equalsIgnoreCase(ann.name())
+                        && hasNewKey()
+                        && atFailure.compareAndSet(0, epoch()),
+                request);
 
         if (isRepeated) post(request).is(200);
-        else tracker().bean(Successions.class).sweep();
+        else tracker.bean(Successions.class).sweep();
 
         long after = epoch();
         assertThat(after).isGreaterThan(atFailure.get());
@@ -180,7 +207,7 @@ class SuccessionsTest {
     @Test
     void the_invitation_reads_only_its_owners_records_while_it_is_usable() {
         makePrivate();
-        Api reviewer = tracker().api().as(invitation.secret());
+        Api reviewer = tracker.api().as(invitation.secret());
         TestInvitation revoked = invite();
         operator().delete("/api/v1/invitations/" + revoked.id()).is(200);
 
@@ -189,7 +216,7 @@ class SuccessionsTest {
         reviewer.delete(model).is(401);
         for (String path : List.of("artifacts", "members", "artifacts/" + ben.name() + "/model"))
             reviewer.get("/api/v1/" + path).is(401);
-        tracker().api().as(revoked.secret()).get(model).is(401);
+        tracker.api().as(revoked.secret()).get(model).is(401);
         replace();
         reviewer.get(model).is(401);
     }
@@ -311,22 +338,21 @@ class SuccessionsTest {
     }
 
     private TestPeer member(String name) {
-        TestPeer peer = TestPeer.unregistered(tracker().api(), TestPeer.freshName(name));
+        TestPeer peer = TestPeer.unregistered(tracker.api(), TestPeer.freshName(name));
         peer.registerAsVersion("0.5.0").is(201);
         return peer;
     }
 
     private Api operator() {
-        return tracker().api().as(tracker().operatorToken());
+        return tracker.api().as(tracker.operatorToken());
     }
 
     private TestInvitation invite() {
-        return TestInvitation.create(tracker(), "replaces", ann.name());
+        return TestInvitation.create(tracker, "replaces", ann.name());
     }
 
     private Api.Answer review() {
-        return tracker()
-                .api()
+        return tracker.api()
                 .post("/api/v1/succession-reviews", body("joinSecret", invitation.secret()))
                 .is(200);
     }
@@ -346,7 +372,7 @@ class SuccessionsTest {
     }
 
     private Api.Answer post(Map<String, Object> request) {
-        return tracker().api().post(successions(), request);
+        return tracker.api().post(successions(), request);
     }
 
     /** Posts a request, during which the store fails at an event. */
@@ -354,7 +380,7 @@ class SuccessionsTest {
         ApplicationListener<?> failure = ApplicationListener.forPayload(event -> {
             if (isEvent.test(event)) throw new DataAccessResourceFailureException("the store is down");
         });
-        ApplicationEventMulticaster events = tracker().bean(ApplicationEventMulticaster.class);
+        ApplicationEventMulticaster events = tracker.bean(ApplicationEventMulticaster.class);
         events.addApplicationListener(failure);
         try {
             post(request).is(503);
