@@ -55,6 +55,18 @@ public final class Api {
         return send("GET", path, null);
     }
 
+    /** The items on all pages of a list. */
+    public List<JsonNode> items(String list, int pageSize) {
+        String first = list + (list.contains("?") ? "&" : "?") + "limit=" + pageSize;
+        List<JsonNode> items = new ArrayList<>();
+        for (String path = first; path != null; ) {
+            Answer page = get(path).is(200);
+            page.json().path("items").forEach(items::add);
+            path = page.text("next") == null ? null : first + "&after=" + page.text("next");
+        }
+        return items;
+    }
+
     public Answer post(String path, Object body) {
         return send("POST", path, body);
     }

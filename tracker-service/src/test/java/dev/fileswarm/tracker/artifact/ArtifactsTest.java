@@ -41,6 +41,11 @@ class ArtifactsTest {
         return TestTracker.shared();
     }
 
+    /** A tracker without other tests, whose fixtures a sweep would remove. */
+    TestTracker unsharedTracker() {
+        return TestTracker.borrow();
+    }
+
     @BeforeEach
     void registerAnn() {
         ann = peer("Ann");
@@ -342,22 +347,22 @@ class ArtifactsTest {
 
     @Test
     void holdings_that_nobody_offers_survive_the_sweeps_and_lead_to_their_holders() {
-        String content = version(1).body();
-        announce(ann, complete(content));
+        try (TestTracker own = unsharedTracker()) {
+            String content = version(1).body();
+            announce(TestPeer.registered(own.api(), "holder"), complete(content));
 
-        tracker()
-                .bean(ScheduledTaskHolder.class)
-                .getScheduledTasks()
-                .forEach(task -> task.getTask().getRunnable().run());
+            own.bean(ScheduledTaskHolder.class)
+                    .getScheduledTasks()
+                    .forEach(task -> task.getTask().getRunnable().run());
 
-        assertThat(read("/api/v1/contents/" + content + "/holders")
-                        .at("/holders/0/name")
-                        .asString())
-                .isEqualTo(ann.name());
-        peer("ben")
-                .api()
-                .post("/api/v1/contents/" + content + "/fetchers", null)
-                .is(200);
+            String path = "/api/v1/contents/" + content;
+            assertThat(own.api().get(path + "/holders").is(200).at("/holders/0/name"))
+                    .isEqualTo("holder");
+            TestPeer.registered(own.api(), "ben")
+                    .api()
+                    .post(path + "/fetchers", null)
+                    .is(200);
+        }
     }
 
     @Test

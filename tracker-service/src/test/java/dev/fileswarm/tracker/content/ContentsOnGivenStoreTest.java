@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestTracker;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,15 +21,18 @@ class ContentsOnGivenStoreTest extends ContentsTest {
         return TestTracker.sharedOnGivenStore();
     }
 
+    /** Nobody offers these contents, so the timed sweep of a long-running tracker would remove them. */
     @Test
     void many_may_be_the_first_to_use_the_same_contents() throws Exception {
-        ContentStore store = tracker().bean(ContentStore.class);
-        for (int round = 0; round < 3; round++) {
-            List<String> ids =
-                    Stream.generate(() -> TestContents.fresh(9)).limit(500).toList();
-            InParallel.run(Collections.nCopies(6, Executors.callable(() -> store.touch(ids))));
-            assertThat(store.missing(ids)).isEmpty();
-            store.removeUntouched(store.findAll(ids));
+        try (TestTracker own = TestTracker.startOnGivenStore(Map.of())) {
+            ContentStore store = own.bean(ContentStore.class);
+            for (int round = 0; round < 3; round++) {
+                List<String> ids =
+                        Stream.generate(() -> TestContents.fresh(9)).limit(500).toList();
+                InParallel.run(Collections.nCopies(6, Executors.callable(() -> store.touch(ids))));
+                assertThat(store.missing(ids)).isEmpty();
+                store.removeUntouched(store.findAll(ids));
+            }
         }
     }
 }

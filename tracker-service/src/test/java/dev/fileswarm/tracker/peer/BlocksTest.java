@@ -255,8 +255,9 @@ class BlocksTest {
     }
 
     private static List<String> listed(TestPeer reader, String filter) {
-        return names(
-                reader.api().get("/api/v1/peers?limit=1000&" + filter).is(200).json());
+        return reader.api().items("/api/v1/peers?" + filter, 1_000).stream()
+                .map(peer -> peer.path("name").asString())
+                .toList();
     }
 
     private List<JsonNode> offers(TestPeer reader, String filter) {

@@ -494,11 +494,7 @@ class PeersTest {
     }
 
     private List<String> names(String query) {
-        return api().get("/api/v1/peers?limit=1000&" + query)
-                .is(200)
-                .json()
-                .path("items")
-                .valueStream()
+        return api().items("/api/v1/peers?" + query, 1_000).stream()
                 .map(peer -> peer.path("name").asString())
                 .toList();
     }

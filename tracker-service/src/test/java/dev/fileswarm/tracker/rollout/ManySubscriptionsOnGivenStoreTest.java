@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** More subscriptions than fit one document of MongoDB. The embedded store has no such limit. */
@@ -19,9 +21,18 @@ class ManySubscriptionsOnGivenStoreTest extends RolloutFixture {
     private static final int MEMBERS = 120;
     private static final int SUBSCRIPTIONS_PER_MEMBER = 1_000;
 
+    /** On a shared tracker, these subscriptions would slow down other tests' lists, and their sweeps would remove them. */
+    @AutoClose
+    private static TestTracker tracker;
+
+    @BeforeAll
+    static void startTracker() {
+        tracker = TestTracker.startOnGivenStore(Map.of());
+    }
+
     @Override
     TestTracker tracker() {
-        return TestTracker.sharedOnGivenStore();
+        return tracker;
     }
 
     @Test
@@ -32,19 +43,16 @@ class ManySubscriptionsOnGivenStoreTest extends RolloutFixture {
         List<Membership> members = IntStream.range(0, MEMBERS)
                 .mapToObj(_ -> new Membership(new PeerName(TestPeer.freshName("many")), Instant.EPOCH))
                 .toList();
-        try {
-            members.forEach(member -> store.save(SubscriptionsDocument.of(member, subscriptionsOf(member))));
 
-            assertThat(ann.api()
-                            .get("/api/v1/rollouts?limit=1000")
-                            .is(200)
-                            .json()
-                            .path("items")
-                            .findValuesAsString("owner"))
-                    .contains(ann.name());
-        } finally {
-            members.forEach(member -> store.delete(member.text()));
-        }
+        members.forEach(member -> store.save(SubscriptionsDocument.of(member, subscriptionsOf(member))));
+
+        assertThat(ann.api()
+                        .get("/api/v1/rollouts?limit=1000")
+                        .is(200)
+                        .json()
+                        .path("items")
+                        .findValuesAsString("owner"))
+                .contains(ann.name());
     }
 
     private static List<Subscription> subscriptionsOf(Membership member) {

@@ -5,7 +5,6 @@ import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -48,14 +47,7 @@ abstract class RolloutFixture {
 
     /** All items of a list, read in pages of two. */
     static List<JsonNode> all(Api api, String list) {
-        String first = list + (list.contains("?") ? "&" : "?") + "limit=2";
-        List<JsonNode> items = new ArrayList<>();
-        for (String path = first; path != null; ) {
-            Api.Answer page = api.get(path).is(200);
-            page.json().path("items").forEach(items::add);
-            path = page.text("next") == null ? null : first + "&after=" + page.text("next");
-        }
-        return items;
+        return api.items(list, 2);
     }
 
     /** Some fields of a JSON object, by their pointers without the first slash, joined by spaces. An absent one is {@code -}. */
