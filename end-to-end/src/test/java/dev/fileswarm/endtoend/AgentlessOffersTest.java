@@ -113,7 +113,9 @@ class AgentlessOffersTest {
         assertThat(reader.run("get", UNSERVED + "x").expect(2).err()).contains(" id FILE");
     }
 
+    /** Also renews the lease, which is shorter than these tests on a busy machine. */
     private JsonNode offer(String name, String content) {
+        script.send("POST", "/peers/ag-script/heartbeat", Map.of());
         return script.send("POST", "/offers", offerOf(name, content));
     }
 

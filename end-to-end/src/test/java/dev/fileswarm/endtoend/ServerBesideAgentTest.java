@@ -110,7 +110,8 @@ class ServerBesideAgentTest {
         Files.createFile(into.resolve("hold"));
         Running server = node.asProcess().start(command());
         server.await("while this command runs the server");
-        assertThat(subscriptions()).contains("\"run\":\"sh ./serve\"", "\"starting\"");
+        until(() -> subscriptions().contains("\"starting\""));
+        assertThat(subscriptions()).contains("\"run\":\"sh ./serve\"");
         Files.delete(into.resolve("hold"));
         server.await("model:v1 is live in");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.base.libc.NativePipe;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.ProcessTree;
+import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.HealthCheck;
 import dev.fileswarm.agent.service.ServerCommand;
 import dev.fileswarm.protocol.name.Reference;
@@ -27,13 +28,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Timeout(60)
 class ServerTest {
-    /** Takes an address and socket options. It closes each connection first, which leaves TIME_WAIT on its side. */
+    /**
+     * Takes an address and socket options. It closes each connection first, which leaves TIME_WAIT on its side. Its port is below the
+     * ephemeral range, so no other test gets it after a stop.
+     */
     private static final String LISTENER = """
-            import os, socket, sys
+            import contextlib, os, random, socket, sys
             listener = socket.socket(socket.AF_INET6 if ":" in sys.argv[1] else socket.AF_INET)
             for option in sys.argv[2:]:
                 listener.setsockopt(socket.SOL_SOCKET, getattr(socket, option), 1)
-            listener.bind((sys.argv[1], 0))
+            for port in random.sample(range(12000, 18000), 100):
+                with contextlib.suppress(OSError):
+                    listener.bind((sys.argv[1], port))
+                    break
+            else:
+                sys.exit("cannot bind a port")
             listener.listen()
             os.symlink(str(listener.getsockname()[1]), "ready")
             while True:
@@ -101,7 +110,8 @@ class ServerTest {
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             assertThat(server.busyPort()).hasValue(port);
         }
-        assertThat(server.busyPort()).isEmpty();
+        // A process that another test is starting holds a copy of the socket for a moment.
+        Await.until(() -> server.busyPort().isEmpty());
     }
 
     @Test
