@@ -137,6 +137,25 @@ class PatchUpdatesTest extends SubscriberFixture {
     }
 
     @Test
+    void a_version_that_is_pushed_again_as_a_training_step_keeps_its_cut_list() throws Exception {
+        PushReport first = step();
+        Path weights = source.resolve("0.safetensors");
+        byte[] firstWeights = Files.readAllBytes(weights);
+        agents.agent("anna").trees().tag(APP + ":v1", "stable", false);
+        step();
+        Files.write(weights, firstWeights);
+
+        PushReport again = snapshot();
+
+        assertThat(again.version().reference()).isEqualTo(first.version().reference());
+        Path snapshot = Path.of(again.servedFrom());
+        assertThat(snapshot.resolveSibling("cuts")).isNotEmptyFile();
+        assertThat(snapshot.resolveSibling("copy.json"))
+                .content()
+                .contains(first.version().attributes().get("cuts"));
+    }
+
+    @Test
     void a_subscriber_serves_the_patch_after_a_restart_and_deletes_it_with_its_version() throws Exception {
         subscribe(1, null);
         agents.agent("carla").fetch(request(step().version(), target), NOBODY);

@@ -138,6 +138,14 @@ public final class SharedTrees implements AutoCloseable {
                 .findFirst();
     }
 
+    /** The cut list that a copy of this version has. */
+    Optional<MetadataSource> cutListOf(String reference) {
+        return served.stream()
+                .filter(tree -> tree.copy().reference().equals(reference))
+                .flatMap(tree -> tree.metadata().stream().skip(1))
+                .findFirst();
+    }
+
     /** Returns the records of the private copies. */
     List<TreeCopy> privateCopies() {
         return served.stream()

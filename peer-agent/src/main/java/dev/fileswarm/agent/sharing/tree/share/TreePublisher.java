@@ -124,7 +124,11 @@ public final class TreePublisher {
                                 summary.fileCount(),
                                 request.message(),
                                 attributes);
-                if (!published.created()) keepSignedPatch(published.version(), folder);
+                if (!published.created()) {
+                    if (cuts == null) cuts = keepSignedCutList(published.version(), folder);
+                    keepSignedPatch(published.version(), folder);
+                    folder.sync();
+                }
                 // Moved only now, because a failed push deletes its snapshot.
                 if (isMoved) moveToSnapshot(source, folder);
                 trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
@@ -180,7 +184,15 @@ public final class TreePublisher {
         folder.deletePatch();
         Optional<PatchFile> signed = trees.patchOf(version.reference());
         if (signed.isPresent()) folder.addPatch(signed.get());
-        folder.sync();
+    }
+
+    /** The same for the cut list, which the scan of a training step does not make. Returns its id. */
+    private @Nullable ContentId keepSignedCutList(ArtifactVersion version, CopyFolder folder)
+            throws IOException, InterruptedException {
+        MetadataSource signed = trees.cutListOf(version.reference()).orElse(null);
+        if (signed == null) return null;
+        signed.copyTo(folder.metadata().cuts());
+        return Files.exists(folder.metadata().cuts()) ? signed.content() : null;
     }
 
     private static PushTarget parseTarget(String name) throws AgentException {
