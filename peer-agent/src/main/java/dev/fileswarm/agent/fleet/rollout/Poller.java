@@ -94,7 +94,7 @@ final class Poller {
         return Math.clamp(subscribers * MILLIS_PER_SUBSCRIBER, byAge, MAX_FLEET_INTERVAL_MILLIS);
     }
 
-    Duration elapsed() {
+    private Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 

@@ -74,7 +74,7 @@ public final class Rollouts implements RolloutsService {
         try (RolloutWatches.Handle events = watches.watch(Objects.requireNonNull(tag.owner()), tag.name())) {
             Poller poller =
                     new Poller(tracker, events, listener::note, request.limit().start(nanos));
-            return new Watch(this, poller, source, request, listener).run();
+            return new Watch(this, poller, source, request, listener, nanos).run();
         } catch (TrackerException e) {
             if (Thread.interrupted()) throw (InterruptedException) new InterruptedException().initCause(e);
             throw TrackerProblems.of(e);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ final class Watch {
     private final WatchRequest request;
     private final WatchListener listener;
     private final Poller poller;
+    private final LongSupplier nanos;
     private final ArchiveWait archives;
     private final PeerName owner;
     private final Reference.Tag tag;
@@ -51,15 +53,22 @@ final class Watch {
 
     private final Set<String> warnedCodes = new HashSet<>();
     private @Nullable RolloutSnapshot last;
-    private Duration listedAt = Duration.ZERO;
+    private long listedNanos;
 
-    Watch(Rollouts rollouts, Poller poller, Rollouts.Source source, WatchRequest request, WatchListener listener) {
+    Watch(
+            Rollouts rollouts,
+            Poller poller,
+            Rollouts.Source source,
+            WatchRequest request,
+            WatchListener listener,
+            LongSupplier nanos) {
         Reference reference = Reference.parse(request.tag());
         this.rollouts = rollouts;
         this.source = source;
         this.request = request;
         this.listener = listener;
         this.poller = poller;
+        this.nanos = nanos;
         this.archives = new ArchiveWait(poller, source, request, listener);
         this.owner = Objects.requireNonNull(reference.owner());
         this.tag = (Reference.Tag) reference.selector();
@@ -114,7 +123,7 @@ final class Watch {
     }
 
     private boolean isListFresh() {
-        return poller.elapsed().minus(listedAt).compareTo(PROGRESS_INTERVAL) < 0;
+        return nanos.getAsLong() - listedNanos < PROGRESS_INTERVAL.toNanos();
     }
 
     private WatchResult failed(RolloutSnapshot snapshot) throws IOException {
@@ -136,7 +145,7 @@ final class Watch {
         }
         poller.deadline().observe(positions(snapshot));
         last = snapshot;
-        listedAt = poller.elapsed();
+        listedNanos = nanos.getAsLong();
         return Optional.of(snapshot);
     }
 

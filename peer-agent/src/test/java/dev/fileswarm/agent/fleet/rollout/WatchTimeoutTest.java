@@ -14,6 +14,7 @@ import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import dev.fileswarm.agent.tracker.SignOn;
+import dev.fileswarm.agent.tracker.TestRolloutEvents;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -25,10 +26,14 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each state of a rollout lasts 20 minutes. */
+/** Watches on an injected clock. In the tests of limits, each state of a rollout lasts 20 minutes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class WatchTimeoutTest {
@@ -105,13 +110,39 @@ class WatchTimeoutTest {
         assertThat(watch(WaitLimit.DEFAULT, soaking, stopped, stopped, done)).isInstanceOf(WatchResult.TimedOut.class);
     }
 
+    @Test
+    void events_that_cannot_end_the_wait_cause_no_read() throws Exception {
+        homes.tracker().rollouts.play(Step.of("released", "web downloading"), Step.of("released", "web live"));
+        List<Rollout> reads = new ArrayList<>();
+        RolloutWatches watches = RolloutWatches.withoutStream();
+        AtomicInteger events = new AtomicInteger();
+        // Time stands still, and an event arrives whenever the watch looks at the clock.
+        LongSupplier clock = () -> {
+            if (reads.size() == 1 && events.incrementAndGet() <= 20)
+                TestRolloutEvents.deliver(watches, reads.getFirst());
+            return 0;
+        };
+
+        WatchResult result = watch(WaitLimit.DEFAULT, reads::add, watches, clock);
+
+        assertThat(result).isInstanceOf(WatchResult.Reached.class);
+        assertThat(events).hasValueGreaterThan(20);
+        assertThat(reads).hasSize(2);
+    }
+
     private WatchResult watch(WaitLimit limit, Step... steps) throws Exception {
         homes.tracker().rollouts.play(steps);
-        Rollouts.Tracker slow = new Rollouts.Tracker() {
+        return watch(
+                limit, _ -> nanos.addAndGet(TimeUnit.MINUTES.toNanos(20)), RolloutWatches.withoutStream(), nanos::get);
+    }
+
+    private WatchResult watch(WaitLimit limit, Consumer<Rollout> onRead, RolloutWatches watches, LongSupplier clock)
+            throws Exception {
+        Rollouts.Tracker observed = new Rollouts.Tracker() {
             @Override
             public <T> T read(Rollouts.Call<T> call) throws IOException {
                 T answer = call.make(client);
-                if (answer instanceof Rollout) nanos.addAndGet(TimeUnit.MINUTES.toNanos(20));
+                if (answer instanceof Rollout rollout) onRead.accept(rollout);
                 return answer;
             }
         };
@@ -132,7 +163,6 @@ class WatchTimeoutTest {
                 limit);
         var deaf = (RolloutsService.WatchListener) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {RolloutsService.WatchListener.class}, (_, _, _) -> null);
-        return new Rollouts(slow, _ -> Optional.empty(), RolloutWatches.withoutStream(), nanos::get)
-                .watch(request, deaf);
+        return new Rollouts(observed, _ -> Optional.empty(), watches, clock).watch(request, deaf);
     }
 }
