@@ -133,7 +133,8 @@ public final class ServerMachine {
             start(
                     version,
                     Health.unhealthy(
-                            version.number(), "the server's supervisor was killed, possibly for lack of memory"));
+                            version.number(),
+                            "the server's supervisor was killed, possibly by a reboot or for lack of memory"));
         } else {
             start(version);
         }
