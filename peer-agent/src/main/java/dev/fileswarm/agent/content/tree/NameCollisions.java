@@ -46,10 +46,11 @@ final class NameCollisions {
 
     private Optional<NameCollision> confirm(String second) {
         String key = key(second);
+        String parent = TreePaths.parent(second);
         for (TreeEntry entry : index.entries()) {
             String first = entry.path();
             if (first.equals(second)) break;
-            if (key(first).equals(key)) {
+            if (first.startsWith(parent) && key(first).equals(key)) {
                 boolean looksEqual = decomposed(first).equals(decomposed(second));
                 NameCollision.Kind kind = looksEqual ? NameCollision.Kind.NORMALIZATION : NameCollision.Kind.CASE;
                 return Optional.of(new NameCollision(first, second, kind));
@@ -77,11 +78,21 @@ final class NameCollisions {
 
     /** The path with its last name folded. Colliding parents are reported themselves, not through their children. */
     private String key(String path) {
-        String name = TreePaths.name(path);
-        if (byNormalization) name = decomposed(name);
-        if (byCase) name = caseFolded(name);
-        if (byCase && byNormalization) name = decomposed(name);
-        return TreePaths.child(TreePaths.parent(path), name);
+        int start = path.lastIndexOf('/') + 1;
+        return path.substring(0, start).concat(folded(path.substring(start)));
+    }
+
+    private String folded(String name) {
+        if (isAscii(name)) return byCase ? name.toUpperCase(Locale.ROOT) : name;
+        if (!byNormalization) return caseFolded(name);
+        return byCase ? decomposed(caseFolded(decomposed(name))) : decomposed(name);
+    }
+
+    private static boolean isAscii(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) >= 0x80) return false;
+        }
+        return true;
     }
 
     /** Approximates full case folding, which the JDK lacks. Lowering first maps the capital sharp s to "ss" too. */

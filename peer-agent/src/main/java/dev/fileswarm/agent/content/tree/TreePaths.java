@@ -12,6 +12,7 @@ public final class TreePaths {
 
     /** Compares in index order: by UTF-8 bytes, with {@code /} below every other byte. */
     public static int compare(String left, String right) {
+        if (left.equals(right)) return 0; // the usual case when two versions are merged, and much faster than the loop
         int length = Math.min(left.length(), right.length());
         for (int at = 0; at < length; at++) {
             if (left.charAt(at) != right.charAt(at)) return rank(left.codePointAt(at)) - rank(right.codePointAt(at));

@@ -58,10 +58,14 @@ final class Exclusions {
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());
             if (match == GlobList.Match.NEGATED) return Optional.empty();
         }
-        if (!isFolder && DELETED.matcher(names.getLast()).matches()) return Optional.of(LeftOutReason.DELETED);
+        if (!isFolder && isDeleted(names.getLast())) return Optional.of(LeftOutReason.DELETED);
         return names.contains(Bytecode.FOLDER) && Bytecode.isStaleElsewhere(location)
                 ? Optional.of(LeftOutReason.BYTECODE)
                 : Optional.empty();
+    }
+
+    private static boolean isDeleted(String name) {
+        return name.startsWith(".") && DELETED.matcher(name).matches();
     }
 
     private static GlobList read(Path file) throws ScanException {

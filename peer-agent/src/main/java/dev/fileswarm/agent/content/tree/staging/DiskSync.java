@@ -37,7 +37,7 @@ public final class DiskSync {
 
     static final DiskSync NOT_STARTED = new DiskSync(CompletableFuture.completedFuture(true));
 
-    /** Whether the early {@code syncfs} has met no error. A later one would not report that error again. */
+    /** Whether the early calls of {@code syncfs} have met no error. A later one would not report that error again. */
     private final CompletableFuture<Boolean> isClean;
 
     private DiskSync(CompletableFuture<Boolean> isClean) {
@@ -45,11 +45,12 @@ public final class DiskSync {
     }
 
     /** Lets the disk write a large tree in the background, so that {@link #finish} has little left to wait for. */
-    static DiskSync start(Path root, TreeIndex index, PathFilter filter) {
+    DiskSync start(Path root, TreeIndex index, PathFilter filter) {
         if (!Libc.IS_LINUX || index.entryCount() < MIN_ENTRIES_FOR_EARLY_START || !hasMany(filter.entriesOf(index)))
-            return NOT_STARTED;
-        return new DiskSync(CompletableFuture.supplyAsync(
-                () -> Native.syncfs(root), Thread.ofPlatform().name("syncfs").daemon()::start));
+            return this;
+        return new DiskSync(isClean.thenApplyAsync(
+                wasClean -> Native.syncfs(root) && wasClean,
+                Thread.ofPlatform().name("syncfs").daemon()::start));
     }
 
     public static void sync(Path root, TreeIndex index, PathFilter filter) throws IOException {

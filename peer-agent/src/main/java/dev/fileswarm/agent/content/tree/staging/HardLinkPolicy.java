@@ -4,7 +4,6 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -15,6 +14,8 @@ public enum HardLinkPolicy {
     /** ONNX refuses external data that has a second link. Such a file can have any name, in or below the model's folder. */
     EXCEPT_ONNX,
     NONE;
+
+    private static final String SUFFIX = ".onnx";
 
     /** Matches the paths that must have a single link. A link affects both of its versions, so callers ask about both. */
     public Predicate<String> forbiddenIn(TreeIndex index) {
@@ -28,7 +29,7 @@ public enum HardLinkPolicy {
     }
 
     private static boolean isModel(String path) {
-        return path.toLowerCase(Locale.ROOT).endsWith(".onnx");
+        return path.regionMatches(/* ignoreCase= */ true, path.length() - SUFFIX.length(), SUFFIX, 0, SUFFIX.length());
     }
 
     private static boolean isBelowAny(String path, Set<String> folders) {

@@ -2,17 +2,18 @@ package dev.fileswarm.agent.content.tree.staging;
 
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -58,9 +59,13 @@ public final class KeptFiles {
         return numbers.get(file.number()) ? Optional.of(BodyRange.locate(index, target, file)) : Optional.empty();
     }
 
-    /** Whether the chunk holds bytes of no other files. */
-    public boolean fill(ChunkIndex chunk) {
-        return !isEmpty() && filesIn(chunk).stream().allMatch(file -> numbers.get(file.number()));
+    /** The chunks that hold bytes of no other files. */
+    public ChunkSet filledChunks() {
+        int count = index.body().layout().chunkCount();
+        if (isEmpty()) return ChunkSet.none(count);
+        ChunkSet filled = ChunkSet.all(count);
+        filled.removeAll(PathFilter.ALL.without(numbers).chunksOf(index));
+        return filled;
     }
 
     /** The block hashes that a chunk has if its files lie in the blocks as they did in the former body. Reads no file. */
@@ -72,7 +77,7 @@ public final class KeptFiles {
         ByteBuffer hashes = ByteBuffer.allocate(layout.blockCount(chunk) * Digest.BYTES);
         long nextBlock = firstBlock;
         long lastShift = 0;
-        for (TreeEntry.File file : filesIn(chunk)) {
+        for (TreeEntry.File file : index.filesIn(layout.chunkOffset(chunk), layout.chunkLength(chunk))) {
             long shift = formerOffsets[file.number()] - file.bodyOffset();
             boolean sharesBlock = nextBlock > firstBlock && file.bodyOffset() % ChunkLayout.BLOCK_BYTES != 0;
             boolean isAsBefore = shift % ChunkLayout.BLOCK_BYTES == 0 && (!sharesBlock || shift == lastShift);
@@ -83,10 +88,5 @@ public final class KeptFiles {
             lastShift = shift;
         }
         return Optional.of(hashes.array());
-    }
-
-    private List<TreeEntry.File> filesIn(ChunkIndex chunk) {
-        ChunkLayout layout = index.body().layout();
-        return index.filesIn(layout.chunkOffset(chunk), layout.chunkLength(chunk));
     }
 }

@@ -107,11 +107,18 @@ public final class StagedTree implements PartData {
             KeptData linked = links == null ? null : links.apply(index, staging);
             untouched.save(staging.untouched());
             KeptData keptData = linked == null ? KeptData.of(index, untouched, staging) : linked;
-            return new StagedTree(staging, target, selection, untouched, keptData, index);
+            StagedTree tree = new StagedTree(staging, target, selection, untouched, keptData, index);
+            if (links != null) tree.startSync(); // the links reach the disk while the changed files arrive
+            return tree;
         } catch (IOException | RuntimeException e) {
             index.close();
             throw e;
         }
+    }
+
+    private void startSync() {
+        DiskSync earlier = earlySync;
+        earlySync = earlier.start(staging.content(), index, written);
     }
 
     public TreeSelection selection() {
@@ -185,7 +192,7 @@ public final class StagedTree implements PartData {
             throws IOException, InterruptedException {
         plan = update;
         umask = mask;
-        earlySync = DiskSync.start(staging.content(), index, written);
+        startSync();
         ChunkSet chunks = needed.chunksOf(index);
         if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
         try {

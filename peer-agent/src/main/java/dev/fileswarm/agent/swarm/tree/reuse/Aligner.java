@@ -74,14 +74,19 @@ public final class Aligner {
 
     /** For the body of a tree. The base is the body of the held tree. */
     public static Aligner ofTrees(TreeIndex index, ReuseMap local, HeldTree held, BaseContent base) {
-        return new Aligner(base, pairsOf(held, index), local.changedFiles(), held::findUnchanged, /* isLocal= */ false);
+        return new Aligner(
+                base,
+                pairsOf(held.index(), index, TreeIndex::files),
+                local.changedFiles(),
+                held::findUnchanged,
+                /* isLocal= */ false);
     }
 
-    /** Aligns a body that is on this machine, so that its headers cost nothing. */
+    /** Aligns the large files of a body that is on this machine, so that its headers cost nothing. */
     public static Alignment alignLocal(TreeIndex index, BlockReader body, HeldTree held) {
         return new Aligner(
                         whole(held.index().body(), held::readBody),
-                        pairsOf(held, index),
+                        pairsOf(held.index(), index, TreeIndex::largeFiles),
                         ChangedFiles.NONE,
                         held::findUnchanged,
                         /* isLocal= */ true)
@@ -96,12 +101,13 @@ public final class Aligner {
                 (run, into) -> reader.read(into, id.layout().offsetOf(run)));
     }
 
-    private static Iterable<EntryPair> pairsOf(HeldTree held, TreeIndex index) {
-        Iterable<TreeEntry> former = held.index().entries();
-        return index.isSingleFile() && held.index().isSingleFile()
+    private static Iterable<EntryPair> pairsOf(
+            TreeIndex former, TreeIndex next, Function<TreeIndex, Iterable<TreeEntry.File>> filesOf) {
+        return former.isSingleFile() && next.isSingleFile()
                 ? List.of(new EntryPair(
-                        former.iterator().next(), index.entries().iterator().next()))
-                : EntryPair.of(former, index.entries());
+                        former.files().iterator().next(),
+                        next.files().iterator().next()))
+                : EntryPair.of(filesOf.apply(former), filesOf.apply(next));
     }
 
     /** For a plain file. */
@@ -185,10 +191,14 @@ public final class Aligner {
     }
 
     private void alignFile(TreeEntry.File former, TreeEntry.File next, Alignment.Builder alignment) {
+        if (former.sizeBytes() == next.sizeBytes()) {
+            alignment.add(next.bodyOffset(), next.sizeBytes(), former.bodyOffset());
+            return;
+        }
         // Where each shift starts, by offset in the new file. Weights follow their header, so they align at their end.
         NavigableMap<Long, Long> shifts = new TreeMap<>();
         shifts.put(0L, isWeights(next) || next.path().endsWith(".gguf") ? former.sizeBytes() - next.sizeBytes() : 0);
-        if (next.isLarge() && !isWeights(next) && former.sizeBytes() != next.sizeBytes()) {
+        if (next.isLarge() && !isWeights(next)) {
             basePaths.apply(former).ifPresent(path -> shifts.putAll(pieces.shiftsOf(next, path)));
         }
         shifts.forEach((from, shift) -> {

@@ -70,16 +70,16 @@ public final class LocalFill {
         ChunkSet missing = wanted.copy();
         missing.removeAll(part.held());
         ProgressCounter progress = new ProgressCounter(layout.lengthOf(missing), listener);
+        ChunkSet inPlace = kept == null ? ChunkSet.none(layout.chunkCount()) : kept.filledChunks();
         ParallelTasks.run("reuse", missing.stream().iterator(), () -> chunk -> {
-            if (!adoptKept(chunk)) copy(chunk);
+            if (kept == null || !inPlace.contains(chunk) || !adopt(kept, chunk)) copy(chunk);
             progress.add(layout.chunkLength(chunk));
         });
     }
 
     /** A chunk of kept files is in place already. It is read only if the former version's hashes do not prove it. */
-    private boolean adoptKept(ChunkIndex chunk) throws IOException {
-        if (kept == null || !kept.fill(chunk)) return false;
-        Optional<byte[]> recorded = kept.recordedBlockHashes(chunk);
+    private boolean adopt(KeptFiles files, ChunkIndex chunk) throws IOException {
+        Optional<byte[]> recorded = files.recordedBlockHashes(chunk);
         return (recorded.isPresent() && part.adopt(chunk, recorded.get())) || part.adopt(chunk, hash(chunk));
     }
 

@@ -38,7 +38,7 @@ class KeptFilesTest {
                     .kept();
             Files.delete(target.resolve("large"));
 
-            assertThat(kept.fill(new ChunkIndex(0)))
+            assertThat(kept.filledChunks().contains(new ChunkIndex(0)))
                     .as("the chunk with the added file")
                     .isFalse();
             for (int number = 1; number < index.body().layout().chunkCount(); number++) {
