@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli;
 
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.command.Command;
@@ -103,7 +102,7 @@ final class AutoJoin {
 
     /** Whether the tracker has dropped the home's name, as it does a day after an ephemeral member has stopped. */
     private static boolean isForgotten(Invocation invocation) throws IOException {
-        if (BackgroundAgent.running(invocation.home()).isPresent()) return false;
+        if (invocation.agent().isRunning()) return false;
         try {
             invocation.member().read(tracker -> tracker.peer(invocation.member().requireName()));
             return false;

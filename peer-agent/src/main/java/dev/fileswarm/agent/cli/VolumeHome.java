@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli;
 
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
@@ -81,8 +80,8 @@ final class VolumeHome {
         try (Invocation invocation = new Invocation(surroundings, options)) {
             Enrollment.forgetSecret(invocation.config());
             status = new CommandLine.RunLast().execute(parsed);
-            if (!AutoJoin.runsAgent(parsed)
-                    && BackgroundAgent.running(invocation.home()).isEmpty()) Enrollment.forgetIfEphemeral(invocation);
+            if (!AutoJoin.runsAgent(parsed) && !invocation.agent().isRunning())
+                Enrollment.forgetIfEphemeral(invocation);
             return status;
         }
     }

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -132,8 +131,7 @@ final class WriterJob implements AutoCloseable {
 
     /** A running agent is never given the key, because it would keep the writer's rights after the job. */
     private Home ownHome() throws IOException {
-        if (caller.member().name().isPresent()
-                && BackgroundAgent.running(caller.home()).isEmpty()) return caller.home();
+        if (caller.member().name().isPresent() && !caller.agent().isRunning()) return caller.home();
         throw CommandFailure.usage(
                 WriterKey.VARIABLE + " needs " + JOIN_LINK + ", or a registered home whose agent is stopped",
                 Advice.of("for a link, ask the operator to run: ")

@@ -48,9 +48,8 @@ public final class AgentUpgrade {
     }
 
     private static boolean restart(Invocation invocation) throws AgentException, IOException, InterruptedException {
-        Optional<LocalApiAddress> outdated = LocalApiAddress.read(
-                        invocation.home().agentFile())
-                .filter(address -> address.revision() < LocalApiAddress.REVISION);
+        Optional<LocalApiAddress> outdated =
+                invocation.agent().address().filter(address -> address.revision() < LocalApiAddress.REVISION);
         if (outdated.isEmpty()) return false;
         List<String> arguments = backgroundArguments(outdated.get().pid(), invocation.home());
         if (arguments.isEmpty()) return false;

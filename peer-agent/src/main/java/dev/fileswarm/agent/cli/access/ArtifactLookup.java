@@ -194,7 +194,7 @@ public final class ArtifactLookup {
     /** Resolves a reference and fetches its index, waiting for a source until the timeout, or without limit if that is null. */
     public Indexed fetchIndex(Reference reference, @Nullable Long timeoutSeconds)
             throws AgentException, IOException, InterruptedException {
-        Indexed indexed = FetchingAgent.lookUp(invocation, agent -> {
+        Indexed indexed = invocation.agent().call(agent -> {
             ArtifactVersion version = resolve(agent, reference);
             FetchOptions options = FetchOptions.of(null, timeoutSeconds, null);
             AgentReporter reporter = new AgentReporter(invocation.output());

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
-import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.ErrorLines;
@@ -35,7 +34,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The agent of a home that runs as a process of its own: finds it, or starts it. */
+/** Starts the agent of a home as a process of its own. */
 public final class BackgroundAgent {
     /** On a busy machine it takes long; whoever gives up early says that it failed, and then it runs. */
     private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(3);
@@ -60,23 +59,14 @@ public final class BackgroundAgent {
 
     private BackgroundAgent() {}
 
-    public static Optional<AgentService> running(Home home) throws IOException {
-        return LocalApiAddress.read(home.agentFile()).map(address -> new LocalApiClient(address).agent());
-    }
-
-    /** The running agent, or one started now, which is told. */
-    public static AgentService runningOrStarted(Invocation invocation) throws IOException, InterruptedException {
-        return runningOrStarted(invocation, LimitOptions.NONE);
-    }
-
     /** The running agent, or one started now, which is told. @param limits of one that is started */
-    public static AgentService runningOrStarted(Invocation invocation, LimitOptions limits)
+    static AgentService runningOrStarted(Invocation invocation, LimitOptions limits)
             throws IOException, InterruptedException {
         ReentrantLock starting = STARTING.computeIfAbsent(invocation.home().folder(), _ -> new ReentrantLock());
         starting.lockInterruptibly();
         try {
             AgentUpgrade.restartIfOutdated(invocation);
-            Optional<AgentService> running = running(invocation.home());
+            Optional<AgentService> running = invocation.agent().running();
             if (running.isPresent()) return running.get();
             SharedHome.refuse(invocation.home());
             invocation.requireOwnProcess();
@@ -109,11 +99,8 @@ public final class BackgroundAgent {
         }
     }
 
-    /** The running agent, where it is one that this process has started. */
-    public static Optional<AgentService> startedHere(Home home) throws IOException {
-        return LocalApiAddress.read(home.agentFile())
-                .filter(address -> STARTED.contains(address.pid()))
-                .map(address -> new LocalApiClient(address).agent());
+    static boolean isStartedHere(LocalApiAddress address) {
+        return STARTED.contains(address.pid());
     }
 
     /** Whether a call failed because its agent has exited. */
@@ -192,7 +179,7 @@ public final class BackgroundAgent {
                 SignedOut.refuse(invocation);
             }
             boolean alive = isOthers || process.isAlive();
-            Optional<AgentService> running = running(home);
+            Optional<AgentService> running = invocation.agent().running();
             if (running.isPresent()) {
                 tellStarted(invocation, arguments.get(1));
                 return running.get();

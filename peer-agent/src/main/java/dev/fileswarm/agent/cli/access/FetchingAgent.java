@@ -3,97 +3,37 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApi;
-import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.access.AgentClient.Call;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
- * The agent that a download runs through: the one of this home that runs, or one of this process, or one in the background where this
- * process could not do it well.
+ * The agent for a call when none is running: one of this process, or one in the background where this process would be slow.
  *
  * <p>An agent of this process that is at it for longer lets other commands of the home in, so that two downloads at once go
  * through the same agent. When its own download is over, or given up, the other goes on with one in the background; what others have
  * left to this one (offers, downloads in the background) goes on in an agent in the background.
  */
-public final class FetchingAgent {
+final class FetchingAgent {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(15);
     private static final long OPENS_AFTER_MILLIS = 1_000;
-    private static final long WAIT_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long POLL_MILLIS = 50;
-
-    /** Agents that end under a download. */
-    private static final int MAX_ENDED = 20;
-
-    /** The launcher sets this property for a JVM that is tuned for a quick start, and would download slowly. */
-    private static final String DELEGATE_DOWNLOADS = "fileswarm.delegateDownloads";
 
     private final Invocation invocation;
     private final LimitOptions limits;
 
     /** @param limits of an agent that has to be started */
-    public FetchingAgent(Invocation invocation, LimitOptions limits) {
+    FetchingAgent(Invocation invocation, LimitOptions limits) {
         this.invocation = invocation;
         this.limits = limits;
     }
 
-    @FunctionalInterface
-    public interface Call<T> {
-        T make(AgentService agent) throws IOException, AgentException, InterruptedException;
-    }
-
-    public <T> T call(Call<T> call) throws IOException, AgentException, InterruptedException {
-        AgentUpgrade.restartIfOutdated(invocation);
-        return call(call, Boolean.getBoolean(DELEGATE_DOWNLOADS));
-    }
-
-    /** Makes a call that moves few bytes, and so is not worth a second process where no agent runs. */
-    public static <T> T lookUp(Invocation invocation, Call<T> call)
-            throws IOException, AgentException, InterruptedException {
-        AgentUpgrade.restartUnlessBusy(invocation);
-        return new FetchingAgent(invocation, new LimitOptions()).call(call, false);
-    }
-
-    private <T> T call(Call<T> call, boolean needsOtherProcess)
-            throws IOException, AgentException, InterruptedException {
-        long deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
-        int ended = 0;
-        while (true) {
-            Optional<AgentService> running = BackgroundAgent.running(invocation.home());
-            if (running.isEmpty()) invocation.requireOwnProcess();
-            try {
-                if (running.isPresent()) return call.make(running.get());
-                return needsOtherProcess ? inBackgroundAgent(call) : inOwnAgent(call);
-            } catch (AgentEndedException | ConnectException e) {
-                if (Thread.interrupted()) throw (InterruptedException) new InterruptedException().initCause(e);
-                if (++ended > MAX_ENDED) throw e;
-                if (ended == 1) noteEnded(invocation.output());
-                deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
-            } catch (AgentException e) {
-                // Another download of this home runs, and will let this one in or end.
-                boolean isPassing = e.is(ErrorCode.HOME_IN_USE) || e.is(ErrorCode.AGENT_ENDING);
-                if (!isPassing || System.nanoTime() > deadlineNanos) throw e;
-            }
-            Thread.sleep(POLL_MILLIS);
-        }
-    }
-
-    /** The agent may have been part of another {@code get}, which users do not know as an agent. */
-    private static void noteEnded(Output output) {
-        output.note(output.wording(
-                "this command was working through another get or an agent, which has stopped; continuing without it and its limits",
-                "the agent has stopped; continuing with the saved settings, without its options and limits"));
-    }
-
     /** Goes on where the agent that was asked first has ended. */
-    private <T> T inBackgroundAgent(Call<T> call) throws IOException, AgentException, InterruptedException {
-        AgentService agent = BackgroundAgent.runningOrStarted(invocation, limits);
+    <T> T inBackgroundAgent(Call<T> call) throws IOException, AgentException, InterruptedException {
+        AgentService agent = invocation.agent().start(limits);
         try {
             return call.make(agent);
         } finally {
@@ -109,7 +49,7 @@ public final class FetchingAgent {
         }
     }
 
-    private <T> T inOwnAgent(Call<T> call) throws IOException, AgentException, InterruptedException {
+    <T> T inOwnAgent(Call<T> call) throws IOException, AgentException, InterruptedException {
         PeerName self = invocation.member().requireName();
         SignedOut.refuse(invocation);
         boolean isNeededOn;
@@ -133,7 +73,7 @@ public final class FetchingAgent {
             }
             isNeededOn = !door.isStopped() && agent.isLeftWithMore();
         }
-        if (isNeededOn) BackgroundAgent.runningOrStarted(invocation, limits);
+        if (isNeededOn) invocation.agent().start(limits);
         return result;
     }
 

@@ -99,6 +99,10 @@ public final class Invocation implements AutoCloseable {
         return member;
     }
 
+    public AgentClient agent() {
+        return new AgentClient(this);
+    }
+
     /** Precedes an agent's start. Within an agent's process, even a look at the home's lock would release it. */
     void requireOwnProcess() throws AgentEndedException {
         if (surroundings.program().isInAgent()) throw new AgentEndedException("the agent is exiting", null);

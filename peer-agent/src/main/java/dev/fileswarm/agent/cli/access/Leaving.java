@@ -58,8 +58,7 @@ public final class Leaving {
      */
     public static boolean stopAgent(Invocation invocation) throws IOException, InterruptedException {
         SharedHome.refuse(invocation.home());
-        Optional<LocalApiAddress> address =
-                LocalApiAddress.read(invocation.home().agentFile());
+        Optional<LocalApiAddress> address = invocation.agent().address();
         if (address.isPresent()) stop(address.get(), invocation.home());
         return address.isPresent();
     }

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Config;
-import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Rates;
 import dev.fileswarm.agent.service.Limits;
@@ -49,8 +48,8 @@ public final class LimitOptions {
     }
 
     /** An agent that runs keeps its limits, which hold for all that it does. */
-    public void requireNoAgent(Home home) throws IOException {
-        if (up == null && down == null || BackgroundAgent.running(home).isEmpty()) return;
+    public void requireNoAgent(AgentClient agent) throws IOException {
+        if (up == null && down == null || !agent.isRunning()) return;
         String change = (up == null ? "" : " --up " + up) + (down == null ? "" : " --down " + down);
         throw CommandFailure.usage(
                 "the agent is already running, and its limits apply to all transfers",

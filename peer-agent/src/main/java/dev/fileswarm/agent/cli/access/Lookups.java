@@ -66,7 +66,7 @@ public final class Lookups {
     }
 
     private @Nullable LookupService ofAgent() throws IOException, AgentException {
-        Optional<AgentService> running = BackgroundAgent.running(invocation.home());
+        Optional<AgentService> running = invocation.agent().running();
         if (running.isEmpty()) return null;
         Optional<List<String>> trackers = Trackers.textsForAgent(invocation);
         LookupService lookups = running.get().lookups();

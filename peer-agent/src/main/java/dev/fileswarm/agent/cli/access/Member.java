@@ -138,7 +138,7 @@ public final class Member {
     /** While the agent listens, signing in again must not tell the tracker otherwise. */
     private SignOn.ListenPorts ports() throws IOException {
         Optional<SessionFile.Stored> stored = session().read();
-        boolean agentRuns = BackgroundAgent.running(invocation.home()).isPresent()
+        boolean agentRuns = invocation.agent().isRunning()
                 || SharedHome.describe(invocation.home()).isPresent();
         return agentRuns && stored.isPresent() ? stored.get().ports() : SignOn.ListenPorts.NONE;
     }

@@ -41,12 +41,12 @@ public final class NamedPeer {
 
     /** For talking with a peer. Where no agent runs, none is started for one that there is not. */
     public static PeopleService people(Invocation invocation, String name) throws IOException, InterruptedException {
-        if (BackgroundAgent.running(invocation.home()).isEmpty()) {
+        if (!invocation.agent().isRunning()) {
             invocation.member().requireName();
             SignedOut.refuse(invocation);
             require(invocation, Names.parse(name));
         }
-        return BackgroundAgent.runningOrStarted(invocation).people();
+        return invocation.agent().start().people();
     }
 
     private static CommandFailure unknown(Invocation invocation, PeerName name) throws IOException {

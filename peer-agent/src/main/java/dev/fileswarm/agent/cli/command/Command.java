@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command;
 
+import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.cli.access.AgentUpgrade;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -11,7 +12,6 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.tracker.ProblemCode;
 import java.io.IOException;
@@ -81,9 +81,8 @@ public abstract class Command implements Callable<Integer> {
         return invocation.member();
     }
 
-    /** The agent of this home, which is started in the background if it is not running. */
-    public final AgentService agent() throws IOException, InterruptedException {
-        return BackgroundAgent.runningOrStarted(invocation);
+    public final AgentClient agent() {
+        return invocation.agent();
     }
 
     public final Invocation invocation() {

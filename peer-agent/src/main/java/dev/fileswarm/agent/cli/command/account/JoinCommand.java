@@ -290,7 +290,7 @@ public final class JoinCommand extends Command {
 
     /** One that runs has read the settings when it started; it is of this cluster, as the home is. */
     private void tellAgent(TrackerAddress address) throws IOException, AgentException {
-        Optional<AgentService> agent = BackgroundAgent.running(home());
+        Optional<AgentService> agent = agent().running();
         try {
             if (agent.isPresent()) agent.get().askFirst(address.toString());
         } catch (AgentEndedException | ConnectException e) {

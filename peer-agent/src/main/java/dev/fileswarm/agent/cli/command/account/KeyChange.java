@@ -4,7 +4,6 @@ import dev.fileswarm.agent.app.daemon.OwnSigner;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.SharedHome;
@@ -158,7 +157,7 @@ final class KeyChange {
 
     private void requireNoAgent() throws IOException {
         SharedHome.refuse(home);
-        if (BackgroundAgent.running(home).isPresent())
+        if (invocation.agent().isRunning())
             throw CommandFailure.failed("home-in-use", "this home's agent is running", null, Advice.ofCommand("stop"));
     }
 

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.account;
 import dev.fileswarm.agent.app.daemon.OwnSigner;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.SharedHome;
@@ -116,7 +115,7 @@ final class SavedKey {
                             .commandAs(name.value(), "join 'LINK' --name " + name + " --key FILE"));
         }
         SharedHome.refuse(invocation.home());
-        if (BackgroundAgent.running(invocation.home()).isPresent())
+        if (invocation.agent().isRunning())
             throw CommandFailure.failed(
                     "home-in-use", "this home's agent is running with another key", null, Advice.ofCommand("stop"));
     }

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.agent;
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.localapi.LocalApi;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -132,7 +131,7 @@ public abstract class AgentCommand extends Command {
 
     /** Fails if an option was given that an agent takes only when it starts. */
     protected final void requireNoStartOptions() throws IOException {
-        limits.requireNoAgent(home());
+        limits.requireNoAgent(agent());
         if (portRange == null) return;
         throw CommandFailure.usage(
                 "the agent is already running, and keeps its ports",
@@ -183,8 +182,7 @@ public abstract class AgentCommand extends Command {
                         OwnAgent.settings(invocation(), peer, ports, bind, limits, subscriptions()),
                         this::say);
             } catch (AgentException e) {
-                boolean isPassing = e.is(ErrorCode.HOME_IN_USE)
-                        && BackgroundAgent.running(home()).isEmpty();
+                boolean isPassing = e.is(ErrorCode.HOME_IN_USE) && !agent().isRunning();
                 if (!isPassing || System.nanoTime() > deadlineNanos) throw e;
             }
             if (!isTold)

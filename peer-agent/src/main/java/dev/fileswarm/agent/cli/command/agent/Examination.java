@@ -75,7 +75,7 @@ final class Examination {
             checkKeys(tracker[0]);
             checkQuotas();
         }
-        SubscriptionHealth subscriptions = SubscriptionHealth.of(home);
+        SubscriptionHealth subscriptions = SubscriptionHealth.of(invocation.agent());
         List<Finding> unserved = new ArrayList<>();
         Optional<SubscriptionList> stored = storedSubscriptions();
         for (BucketPath prefix : stored.map(SubscriptionList::buckets).orElse(Set.of()))
@@ -111,7 +111,7 @@ final class Examination {
     /** A running agent makes the check, because its credentials may differ from this command's. */
     private Finding bucket(BucketPath prefix, List<Finding> unserved)
             throws AgentException, IOException, InterruptedException {
-        Optional<AgentService> agent = BackgroundAgent.running(home);
+        Optional<AgentService> agent = invocation.agent().running();
         BucketAccess access = agent.isPresent()
                 ? agent.get().subscriptions().checkBucket(prefix)
                 : Buckets.check(invocation.surroundings().environment(), prefix);
@@ -183,7 +183,7 @@ final class Examination {
                     .onTerminal("cannot write to " + folder);
         }
         SharedHome.refuse(home);
-        StartCheck.checkFiles(settings, BackgroundAgent.running(home).isPresent());
+        StartCheck.checkFiles(settings, invocation.agent().isRunning());
         return Finding.fine("home", home.folder().toString());
     }
 

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -40,7 +39,7 @@ public final class LimitCommand extends Command {
     protected ExitStatus run() throws IOException, AgentException {
         Long upRate = up == null ? null : (Long) Rates.parse(up, "--up");
         Long downRate = down == null ? null : (Long) Rates.parse(down, "--down");
-        AgentService agent = BackgroundAgent.running(home()).orElseThrow(LimitCommand::noAgent);
+        AgentService agent = agent().running().orElseThrow(LimitCommand::noAgent);
         TrafficStatus traffic =
                 up == null && down == null ? agent.traffic() : agent.limit(new Limits(upRate, downRate));
         show("up", traffic.upLimit(), traffic.upBytesPerSecond(), traffic.upBytes());

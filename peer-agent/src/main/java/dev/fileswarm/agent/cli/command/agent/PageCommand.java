@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.agent;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.page.WebPage;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -31,8 +30,8 @@ public final class PageCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        BackgroundAgent.runningOrStarted(invocation());
-        LocalApiAddress address = LocalApiAddress.read(home().agentFile())
+        agent().start();
+        LocalApiAddress address = agent().address()
                 .orElseThrow(() -> CommandFailure.failed(
                         "agent-ended",
                         "the agent stopped unexpectedly",

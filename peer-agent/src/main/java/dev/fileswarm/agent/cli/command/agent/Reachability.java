@@ -58,7 +58,7 @@ final class Reachability {
     }
 
     Finding check() throws IOException, AgentException, InterruptedException {
-        Optional<AgentService> agent = BackgroundAgent.running(invocation.home());
+        Optional<AgentService> agent = invocation.agent().running();
         return agent.isPresent() ? ofRunning(agent.get()) : ofStopped();
     }
 

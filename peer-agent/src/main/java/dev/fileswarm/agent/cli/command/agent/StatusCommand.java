@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -25,7 +24,7 @@ import picocli.CommandLine;
 public final class StatusCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException {
-        Optional<AgentService> agent = BackgroundAgent.running(home());
+        Optional<AgentService> agent = agent().running();
         if (agent.isEmpty()) return notRunning();
         AgentStatus status;
         try {
@@ -41,7 +40,7 @@ public final class StatusCommand extends Command {
                 + Sizes.of(status.uploadedBytes()) + output().wording(" uploaded", " given to others"));
         output().line("agent version " + Objects.requireNonNullElse(status.version(), "before 0.3.0"));
         if (Boolean.TRUE.equals(status.duplicateIdentity())) output().warn(DuplicateIdentity.warning(status.name()));
-        SubscriptionHealth.of(home()).warnings(output()).forEach(output()::warn);
+        SubscriptionHealth.of(agent()).warnings(output()).forEach(output()::warn);
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
         output().result(fields);

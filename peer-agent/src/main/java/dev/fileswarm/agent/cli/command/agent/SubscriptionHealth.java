@@ -3,8 +3,7 @@ package dev.fileswarm.agent.cli.command.agent;
 import dev.fileswarm.agent.app.daemon.AgentSettings;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
-import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.values.Sizes;
@@ -29,9 +28,9 @@ record SubscriptionHealth(List<SubscriptionStatus> statuses) {
     static final String ABOUT = "subscribe";
 
     /** Asks the running agent. Without one there is nothing to say. */
-    static SubscriptionHealth of(Home home) {
+    static SubscriptionHealth of(AgentClient client) {
         try {
-            Optional<AgentService> agent = BackgroundAgent.running(home);
+            Optional<AgentService> agent = client.running();
             return new SubscriptionHealth(
                     agent.isEmpty() ? List.of() : agent.get().subscriptions().list());
         } catch (AgentException | IOException e) {

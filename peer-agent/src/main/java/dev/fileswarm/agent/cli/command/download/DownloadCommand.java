@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -43,8 +42,8 @@ abstract class DownloadCommand extends Command implements Lacking {
                     "specify either downloads or --all",
                     Advice.of("list them: ").command("downloads"));
         }
-        HomeState.checkIfStopped(home(), store -> StoredDownloads.requireKnown(store, chosen()));
-        return agent().downloads();
+        agent().checkIfStopped(store -> StoredDownloads.requireKnown(store, chosen()));
+        return agent().start().downloads();
     }
 
     /** What was named; empty for all. */

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentException;
@@ -26,10 +25,9 @@ import picocli.CommandLine;
 public final class DownloadsCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        List<DownloadStatus> downloads =
-                HomeState.read(home(), agent -> agent.downloads().list(), StoredDownloads::read);
+        List<DownloadStatus> downloads = agent().read(agent -> agent.downloads().list(), StoredDownloads::read);
         DownloadTable.show(output(), downloads, "no downloads");
-        long dropped = HomeState.read(home(), agent -> agent.downloads().countDropped(), StoredDownloads::countDropped);
+        long dropped = agent().read(agent -> agent.downloads().countDropped(), StoredDownloads::countDropped);
         if (dropped > 0) output().note("not listed: " + Count.of(dropped, "older finished download"));
         output().result(Map.of("count", downloads.size()));
         return ExitStatus.OK;

@@ -2,8 +2,7 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
-import dev.fileswarm.agent.cli.access.FetchingAgent;
+import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
@@ -127,7 +126,7 @@ public final class GetCommand extends Command implements HasTargetVolume {
         Destination destination = Destination.of(surroundings(), into, outputPath);
         GetQueue.Transfer transfer = prepared(destination);
         if (operands.size() > 1) requireFitForSeveral(destination);
-        limits.requireNoAgent(home());
+        limits.requireNoAgent(agent());
         try {
             return Farewell.before(() -> get(destination, transfer));
         } catch (InterruptedException e) {
@@ -199,22 +198,22 @@ public final class GetCommand extends Command implements HasTargetVolume {
     }
 
     private void runThroughAgent(GetQueue queue) throws IOException, AgentException, InterruptedException {
-        FetchingAgent.Call<Boolean> call = agent -> {
+        AgentClient.Call<Boolean> call = agent -> {
             if (seed) agent.downloads().keepSeeding();
             queue.runAll(agent);
             return true;
         };
         if (background) {
-            call.make(BackgroundAgent.runningOrStarted(invocation(), limits));
+            call.make(agent().start(limits));
             return;
         }
         // Started first, so that the peers which fetch from this one keep their connections when the command exits.
-        if (seed) BackgroundAgent.runningOrStarted(invocation(), limits);
-        new FetchingAgent(invocation(), limits).call(call);
+        if (seed) agent().start(limits);
+        agent().download(limits, call);
     }
 
     private void noteSeeding() throws IOException {
-        boolean isSeeding = BackgroundAgent.running(home()).isPresent();
+        boolean isSeeding = agent().isRunning();
         output().note(
                         isSeeding
                                 ? Advice.of("seeding while the agent runs; see \"")

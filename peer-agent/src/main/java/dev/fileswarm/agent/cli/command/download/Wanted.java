@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.cli.access.FetchingAgent;
+import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ArtifactVersion;
@@ -18,11 +18,11 @@ interface Wanted {
 
     /** An artifact, which only an agent can resolve, since it holds the pinned keys and the versions seen so far. */
     final class Artifact implements Wanted {
-        private final FetchingAgent.Call<ArtifactVersion> lookup;
+        private final AgentClient.Call<ArtifactVersion> lookup;
         private final Function<ArtifactVersion, FetchRequest> toRequest;
         private @Nullable FetchRequest resolved;
 
-        Artifact(FetchingAgent.Call<ArtifactVersion> lookup, Function<ArtifactVersion, FetchRequest> toRequest) {
+        Artifact(AgentClient.Call<ArtifactVersion> lookup, Function<ArtifactVersion, FetchRequest> toRequest) {
             this.lookup = lookup;
             this.toRequest = toRequest;
         }

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -51,7 +50,7 @@ public final class WhyCommand extends Command {
 
     private List<StalledSubscription> stalledSubscriptions() throws IOException, AgentException, InterruptedException {
         List<SubscriptionStatus> all =
-                HomeState.read(home(), agent -> agent.subscriptions().list(), _ -> List.of());
+                agent().read(agent -> agent.subscriptions().list(), _ -> List.of());
         return StalledSubscription.among(all).stream()
                 .filter(subscription -> files.isEmpty() || files.stream().anyMatch(subscription::hasName))
                 .toList();
@@ -73,8 +72,7 @@ public final class WhyCommand extends Command {
 
     private List<WhyReport> reports(List<String> names) throws IOException, AgentException, InterruptedException {
         List<String> chosen = names.stream().map(surroundings()::absoluteIfPath).toList();
-        return HomeState.read(
-                home(), agent -> agent.downloads().why(chosen), store -> StoredDownloads.why(store, chosen));
+        return agent().read(agent -> agent.downloads().why(chosen), store -> StoredDownloads.why(store, chosen));
     }
 
     private void show(WhyReport report) {

@@ -66,7 +66,7 @@ public final class GatewayCommand extends AgentCommand {
                     null,
                     BackgroundAgent.howToGetName(invocation()));
         }
-        Optional<AgentService> running = BackgroundAgent.running(home());
+        Optional<AgentService> running = agent().running();
         return running.isEmpty() ? runAgent(null, null, Optional.of(settings)) : startIn(running.get(), settings);
     }
 

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.gateway;
 
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.command.Command;
@@ -52,9 +51,9 @@ public final class LinkCommand extends Command {
                     "link OWNER/NAME, and append the file's path to the URL");
         }
         long lifetimeSeconds = Times.parse("--expires", expires).toSeconds();
-        if (BackgroundAgent.running(home()).isEmpty()
-                && GatewayOptions.configured(invocation()).isEmpty()) throw GatewayService.notRunning();
-        GatewayService gateway = agent().gateway();
+        if (!agent().isRunning() && GatewayOptions.configured(invocation()).isEmpty())
+            throw GatewayService.notRunning();
+        GatewayService gateway = agent().start().gateway();
         ArtifactLookup.Meaning meaning = new ArtifactLookup(invocation())
                 .interpret(target, () -> new ContentResolver(invocation()).resolve(target));
         SignedLink link = gateway.link(

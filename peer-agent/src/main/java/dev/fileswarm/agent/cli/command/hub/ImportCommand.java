@@ -153,10 +153,16 @@ public final class ImportCommand extends Command {
         Goal goal = rolloutOptions.goal();
         PeerName self = member().requireName();
         String artifact = Objects.requireNonNullElse(target.owner(), self) + "/" + target.name();
-        readers.apply(agent(), artifact, output());
-        Scope scope = agent().readers().find(artifact).map(ReaderList::scope).orElse(Scope.PUBLIC);
+        readers.apply(agent().start(), artifact, output());
+        Scope scope =
+                agent().start().readers().find(artifact).map(ReaderList::scope).orElse(Scope.PUBLIC);
         Importer importer = new Importer(
-                agent().trees(), self, home().importsFolder(), home().storeFolder(), strict, new Reporter(output()));
+                agent().start().trees(),
+                self,
+                home().importsFolder(),
+                home().storeFolder(),
+                strict,
+                new Reporter(output()));
         ImportReport report = DiskProblems.explaining(() -> task.run(importer, filter, scope));
         output().progress("");
         Map<String, Object> fields = print(origin, target, report);

@@ -19,7 +19,7 @@ import picocli.CommandLine;
 public final class BlocksCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        List<Blocked> blocks = agent().people().blocks();
+        List<Blocked> blocks = agent().start().people().blocks();
         Table table = new Table(output(), "block", "NAME", "SINCE");
         for (Blocked blocked : blocks) {
             table.add(

@@ -29,7 +29,7 @@ public final class BroadcastCommand extends Command implements TextArguments.Tak
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         String said = TextArguments.joined(text);
-        BroadcastReport report = agent().people().broadcast(said);
+        BroadcastReport report = agent().start().people().broadcast(said);
         output().done("sent to " + Count.of(report.recipients(), "peer"));
         if (report.withheld() > 0) {
             output().warn("not delivered to " + Count.of(report.withheld(), "machine") + " that blocked you");

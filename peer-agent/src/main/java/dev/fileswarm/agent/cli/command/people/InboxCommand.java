@@ -35,7 +35,7 @@ public final class InboxCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        PeopleService people = agent().people();
+        PeopleService people = agent().start().people();
         if (follow) new NoticeFollower(people).follow(entry -> show(people, entry));
         for (NoticeEntry entry : people.unread()) show(people, entry);
         if (count == 0) output().note("no unread messages");

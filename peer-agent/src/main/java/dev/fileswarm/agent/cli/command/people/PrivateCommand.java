@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.people;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
@@ -100,7 +99,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     private ExitStatus list() throws IOException, AgentException {
         if (name != null)
             throw CommandFailure.usage("unexpected argument \"" + name + "\"", Advice.ofCommand("private list"));
-        Optional<AgentService> agent = BackgroundAgent.running(home());
+        Optional<AgentService> agent = agent().running();
         List<PrivateTalk> talks = agent.isPresent() ? agent.get().people().privateTalks() : List.of();
         Table table = new Table(output(), "private-link", "NAME", "SINCE", "OPENED BY").optional("SINCE");
         for (PrivateTalk talk : talks) {

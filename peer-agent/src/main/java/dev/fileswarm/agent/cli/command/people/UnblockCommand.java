@@ -18,7 +18,7 @@ public final class UnblockCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        agent().people().unblock(name);
+        agent().start().people().unblock(name);
         output().done(output().wording("unblocked " + name, name + " is not blocked any more"));
         output().result(Map.of("name", name));
         return ExitStatus.OK;

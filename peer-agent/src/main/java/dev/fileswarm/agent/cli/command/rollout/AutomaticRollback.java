@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -40,7 +39,9 @@ final class AutomaticRollback implements RolloutWatch.FailureHandler {
         try {
             if (rollbackTarget == null && RolloutWatch.inThisProcess(invocation).isBehindItsSubscribers(snapshot))
                 return skipped(failure, "subscribers run a version that the tracker has lost", failure.whatToTry());
-            change = BackgroundAgent.runningOrStarted(invocation)
+            change = invocation
+                    .agent()
+                    .start()
                     .trees()
                     .undoMove(id.reference().toString(), id.tag().name(), id.counter());
         } catch (AgentException e) {

@@ -52,7 +52,7 @@ public final class RollbackCommand extends Command {
         Goal goal = waiting.goal().needingSource();
         RolloutRequest request =
                 new RolloutRequest(reference.toString(), tag.name(), strategy.strategy(/* soakSeconds= */ 0));
-        TagChange change = agent().trees().rollBack(request, further);
+        TagChange change = agent().start().trees().rollBack(request, further);
         Map<String, @Nullable Object> fields = TagMoves.announce(invocation(), "rolling back to", change, tag, goal);
         fields.putAll(RolloutWatch.await(invocation(), RolloutId.of(change.version(), tag, change.counter()), goal));
         output().result(fields);

@@ -146,7 +146,7 @@ public final class RolloutCommand extends Command {
     private void requireRightToRollBack(Reference reference) throws IOException, AgentException, InterruptedException {
         Reference.Tag tag = TagMoves.tagOf(reference);
         Reference owned = new Reference(new ArtifactLookup(invocation()).ownerOf(reference), reference.name(), tag);
-        agent().trees().checkRollout(new RolloutRequest(owned.toString(), tag.name(), Strategy.NONE));
+        agent().start().trees().checkRollout(new RolloutRequest(owned.toString(), tag.name(), Strategy.NONE));
     }
 
     private void list() throws IOException, AgentException, InterruptedException {
@@ -178,7 +178,7 @@ public final class RolloutCommand extends Command {
         }
         String tag = Objects.requireNonNullElse(movedTag, Reference.Tag.LATEST.name());
         RolloutRequest request = new RolloutRequest(version.toString(), tag, options.strategy());
-        TagChange change = agent().trees().startRollout(request, allowEmpty);
+        TagChange change = agent().start().trees().startRollout(request, allowEmpty);
         RolloutId id = RolloutId.of(change.version(), new Reference.Tag(tag), change.counter());
         Map<String, @Nullable Object> fields = TagMoves.announce(invocation(), "rolling out", change, id.tag(), goal);
         fields.putAll(options.await(invocation(), id, goal, !change.moved()));
@@ -245,7 +245,7 @@ public final class RolloutCommand extends Command {
 
     private void resume(String verb, Rollout rollout, Goal goal)
             throws IOException, AgentException, InterruptedException {
-        agent(); // serves the version, if this machine has it
+        agent().start(); // serves the version, if this machine has it
         output().done(verb + " " + RolloutId.of(rollout).text().onStdout(output()));
         if (!goal.waits())
             output().note(Advice.of("follow it: ").and(RolloutFailures.watchCommand(rollout.reference())));

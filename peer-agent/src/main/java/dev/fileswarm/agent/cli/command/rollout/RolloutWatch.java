@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.output.Output;
@@ -115,7 +114,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
 
     /** The running agent watches, unless the command names another tracker. This process takes over if the agent ends. */
     private WatchResult watch() throws IOException, AgentException, InterruptedException {
-        Optional<AgentService> agent = BackgroundAgent.running(invocation.home());
+        Optional<AgentService> agent = invocation.agent().running();
         try {
             if (agent.isPresent() && asksSameTracker(agent.get()))
                 return agent.get().rollouts().watch(request(), this);

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.output.Table;
@@ -125,7 +124,7 @@ public final class ListCommand extends Command {
     /** A running agent's table is current up to the tracker's last word. */
     private Optional<TableFile.Seen> fromAgent() {
         try {
-            Optional<AgentService> agent = BackgroundAgent.running(home());
+            Optional<AgentService> agent = agent().running();
             if (agent.isEmpty()) return Optional.empty();
             FileTable table = agent.get().people().table();
             if (table.seenAt() == null) return Optional.empty();

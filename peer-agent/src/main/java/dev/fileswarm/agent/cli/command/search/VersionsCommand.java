@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -61,11 +60,8 @@ public final class VersionsCommand extends Command {
         if (limit < 1) throw CommandFailure.usage("invalid --limit " + limit, "use a number from 1");
         String reference = ArtifactLookup.parse(name).toString();
         int oneMore = Math.clamp(limit + 1L, 1, Integer.MAX_VALUE);
-        Listing listing = FetchingAgent.lookUp(
-                invocation(),
-                agent -> new Listing(
-                        agent.trees().versions(reference, oneMore),
-                        agent.trees().tags(reference)));
+        Listing listing = agent().call(agent -> new Listing(
+                agent.trees().versions(reference, oneMore), agent.trees().tags(reference)));
         List<ArtifactVersion> versions = listing.versions();
         List<Archive> archives = versions.isEmpty() ? List.of() : archivesOf(versions.getFirst());
         Table table = new Table(

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.service;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Leaving;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -121,7 +120,7 @@ final class Service {
 
     private void awaitAgent() throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (BackgroundAgent.running(owner.home()).isEmpty()) {
+        while (!owner.agent().isRunning()) {
             if (!systemctl.isActive()) throw notStarted("the agent exited");
             if (System.nanoTime() - deadlineNanos > 0) throw notStarted("the agent does not answer");
             Thread.sleep(POLL_INTERVAL);

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -73,7 +72,7 @@ final class KeepOption {
 
     private static PruneReport pruneTo(int newest, Invocation invocation, Reference artifact)
             throws AgentException, IOException, InterruptedException {
-        return FetchingAgent.lookUp(invocation, agent -> agent.trees().prune(artifact.toString(), newest));
+        return invocation.agent().call(agent -> agent.trees().prune(artifact.toString(), newest));
     }
 
     private static String describeFreed(PruneReport report, Reference artifact) {

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
@@ -78,14 +77,14 @@ public final class OfferCommand extends Command {
         FailuresAmongMany missing = new FailuresAmongMany(invocation());
         OfferRequest request = request(missing);
         limits.requireSense();
-        limits.requireNoAgent(home());
+        limits.requireNoAgent(agent());
         List<String> toOffer = pushOrExplainFolders(request.paths());
         if (toOffer.isEmpty()) {
             missing.endIfAny();
             return ExitStatus.OK;
         }
         OfferRequest rest = new OfferRequest(toOffer, request.chunks(), request.chunkSize(), sha1, false);
-        OfferReport report = offer(BackgroundAgent.runningOrStarted(invocation(), limits), rest);
+        OfferReport report = offer(agent().start(limits), rest);
         missing.endIfAny();
         output().result(RecordFields.of(report));
         return report.refused() == 0 ? ExitStatus.OK : ExitStatus.FAILED;

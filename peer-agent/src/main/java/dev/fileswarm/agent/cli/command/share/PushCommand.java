@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
@@ -184,9 +183,8 @@ public final class PushCommand extends Command {
         keep.check(dryRun, output());
         if (dryRun) return list(request, options);
         limits.requireSense();
-        limits.requireNoAgent(home());
-        if (setsReaders)
-            readers.apply(BackgroundAgent.runningOrStarted(invocation(), limits), request.name(), output());
+        limits.requireNoAgent(agent());
+        if (setsReaders) readers.apply(agent().start(limits), request.name(), output());
         long startNanos = System.nanoTime();
         PushReport report = pushMakingRoom(request);
         if (report.created()
@@ -232,14 +230,12 @@ public final class PushCommand extends Command {
         Output output = command.output();
         AgentReporter reporter = new AgentReporter(output);
         AtomicReference<AgentEvent.@Nullable Note> recommendation = new AtomicReference<>();
-        PushReport report = BackgroundAgent.runningOrStarted(command.invocation(), limits)
-                .trees()
-                .push(request, event -> {
-                    if (event instanceof AgentEvent.Note note
-                            && SnapshotAdvice.isRecommendation(note.text())
-                            && !output.isJson()) recommendation.set(note);
-                    else reporter.on(event);
-                });
+        PushReport report = command.agent().start(limits).trees().push(request, event -> {
+            if (event instanceof AgentEvent.Note note
+                    && SnapshotAdvice.isRecommendation(note.text())
+                    && !output.isJson()) recommendation.set(note);
+            else reporter.on(event);
+        });
         output.progress("");
         AgentEvent.Note note = recommendation.get();
         if (note != null && PushAdvice.USE_SNAPSHOT.claim(command.invocation(), report.version())) reporter.on(note);

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
@@ -90,13 +89,12 @@ public final class ReadersCommand extends Command {
         String artifact = given.owner() == null ? member().requireName() + "/" + given.name() : given.toString();
         if (action == null) list(artifact);
         else if (action == Action.CONFIRM) confirm(artifact);
-        else report(artifact, FetchingAgent.lookUp(invocation(), agent -> change(agent.readers(), artifact, named)));
+        else report(artifact, agent().call(agent -> change(agent.readers(), artifact, named)));
         return ExitStatus.OK;
     }
 
     private void list(String artifact) throws IOException, AgentException, InterruptedException {
-        Optional<ReaderList> list =
-                FetchingAgent.lookUp(invocation(), agent -> agent.readers().list(artifact));
+        Optional<ReaderList> list = agent().call(agent -> agent.readers().list(artifact));
         Table table = new Table(output(), "reader", "READER", "STATE");
         for (ReaderList.Reader reader : list.map(ReaderList::readers).orElse(List.of())) {
             table.add(
@@ -110,8 +108,7 @@ public final class ReadersCommand extends Command {
     }
 
     private void confirm(String artifact) throws IOException, AgentException, InterruptedException {
-        ReaderList list =
-                FetchingAgent.lookUp(invocation(), agent -> agent.readers().confirm(artifact));
+        ReaderList list = agent().call(agent -> agent.readers().confirm(artifact));
         output().note("confirmed the readers");
         report(artifact, List.of(new ReadersService.Change(list, list, /* hadPublicVersions= */ false)));
     }

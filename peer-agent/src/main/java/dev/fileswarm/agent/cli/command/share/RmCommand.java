@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -83,7 +82,7 @@ public final class RmCommand extends Command {
 
     private boolean isOffered() throws IOException, AgentException, InterruptedException {
         String path = surroundings().absoluteIfPath(reference);
-        return ServedItem.all(home()).stream()
+        return ServedItem.all(invocation()).stream()
                 .anyMatch(item -> item.kind() == ServedItem.Kind.OFFERED
                         && (item.name().equals(reference) || item.path().equals(path)));
     }
@@ -106,8 +105,7 @@ public final class RmCommand extends Command {
         List<String> tags = isVersion || mayBeMistaken ? tagsOf(parsed) : List.of();
         boolean willBeRefused = !tags.isEmpty() && !force;
         if (!willBeRefused && !yes) RemovalQuestion.ask(invocation(), parsed + extent);
-        String removed =
-                FetchingAgent.lookUp(invocation(), agent -> agent.trees().remove(parsed.toString(), force));
+        String removed = agent().call(agent -> agent.trees().remove(parsed.toString(), force));
         if (!tags.isEmpty()) {
             output().note(Advice.of("also removed its tags: " + String.join(", ", tags) + "; to set one again: ")
                     .command("tag " + ShellWord.of(parsed.name().value()) + ":VERSION " + tags.getFirst()));
@@ -132,7 +130,7 @@ public final class RmCommand extends Command {
     }
 
     private List<String> tagsOf(Reference version) throws IOException, AgentException, InterruptedException {
-        return FetchingAgent.lookUp(invocation(), agent -> agent.trees().tags(version.toString())).stream()
+        return agent().call(agent -> agent.trees().tags(version.toString())).stream()
                 .filter(tag -> version.selector().equals(new Reference.Version(tag.version())))
                 .map(ArtifactTag::name)
                 .toList();
@@ -141,12 +139,12 @@ public final class RmCommand extends Command {
     private record AtAgent(Invocation invocation, Reference artifact) implements Pruning.Versions {
         @Override
         public List<OldVersion> beyond(int keep) throws AgentException, IOException, InterruptedException {
-            return FetchingAgent.lookUp(invocation, agent -> agent.trees().oldVersions(artifact.toString(), keep));
+            return invocation.agent().call(agent -> agent.trees().oldVersions(artifact.toString(), keep));
         }
 
         @Override
         public void remove(List<OldVersion> versions) throws AgentException, IOException, InterruptedException {
-            FetchingAgent.lookUp(invocation, agent -> {
+            invocation.agent().call(agent -> {
                 for (OldVersion version : versions) agent.trees().remove(version.reference(), /* untag= */ false);
                 return versions;
             });

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.cli.access.HomeState;
-import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadStatus;
@@ -37,19 +36,20 @@ record ServedItem(Kind kind, String name, String content, long sizeBytes, String
     }
 
     /** Lists everything that is served, or will be once an agent runs, by kind and name. */
-    static List<ServedItem> all(Home home) throws IOException, AgentException, InterruptedException {
-        List<ServedItem> items = new ArrayList<>(unfinishedDownloads(home));
+    static List<ServedItem> all(Invocation invocation) throws IOException, AgentException, InterruptedException {
+        List<ServedItem> items = new ArrayList<>(unfinishedDownloads(invocation));
         for (Share file :
-                HomeState.read(home, AgentService::shares, store -> StoredShares.list(store, /* offered= */ true))) {
+                invocation.agent().read(AgentService::shares, store -> StoredShares.list(store, /* offered= */ true))) {
             items.add(of(Kind.OFFERED, file));
         }
-        for (Share file : HomeState.read(
-                home,
-                agent -> agent.downloads().seededFiles(),
-                store -> StoredShares.list(store, /* offered= */ false))) {
+        for (Share file : invocation
+                .agent()
+                .read(
+                        agent -> agent.downloads().seededFiles(),
+                        store -> StoredShares.list(store, /* offered= */ false))) {
             items.add(of(Kind.DOWNLOADED, file));
         }
-        for (TreeCopy copy : StoredTrees.list(home.storeFolder())) {
+        for (TreeCopy copy : StoredTrees.list(invocation.home().storeFolder())) {
             if (copy.missingSinceMillis() == 0) items.add(of(copy));
         }
         items.sort(Comparator.comparing(ServedItem::kind)
@@ -59,8 +59,9 @@ record ServedItem(Kind kind, String name, String content, long sizeBytes, String
     }
 
     /** Lists the unfinished downloads that have data. */
-    static List<ServedItem> unfinishedDownloads(Home home) throws IOException, AgentException, InterruptedException {
-        return HomeState.read(home, agent -> agent.downloads().list(), StoredDownloads::read).stream()
+    static List<ServedItem> unfinishedDownloads(Invocation invocation)
+            throws IOException, AgentException, InterruptedException {
+        return invocation.agent().read(agent -> agent.downloads().list(), StoredDownloads::read).stream()
                 .filter(download -> download.bytes() > 0 && !download.state().equals(DownloadStatus.FINISHED))
                 .map(download -> new ServedItem(
                         Kind.PARTIAL,

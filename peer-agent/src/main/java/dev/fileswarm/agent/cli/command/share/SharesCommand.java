@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
-import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -31,8 +29,8 @@ import picocli.CommandLine;
 public final class SharesCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        List<ServedItem> items = ServedItem.all(home());
-        List<Share> changed = HomeState.read(home(), agent -> agent.trees().changedCopies(), _ -> List.of());
+        List<ServedItem> items = ServedItem.all(invocation());
+        List<Share> changed = agent().read(agent -> agent.trees().changedCopies(), _ -> List.of());
         Table table = new Table(output(), "share", "NAME", "KIND", "SIZE", "PATH").optional("SIZE");
         for (ServedItem item : items) {
             boolean isChanged = changed.stream()
@@ -56,7 +54,7 @@ public final class SharesCommand extends Command {
         table.print("nothing is shared");
         if (!changed.isEmpty() && output().isForPerson())
             output().note("a changed copy serves only its unchanged files; push or get it again");
-        boolean isServing = BackgroundAgent.running(home()).isPresent();
+        boolean isServing = agent().isRunning();
         if (!isServing && !items.isEmpty()) output().note("the agent is not running, so nothing is served right now");
         output().result(Map.of("count", items.size(), "serving", isServing));
         return ExitStatus.OK;

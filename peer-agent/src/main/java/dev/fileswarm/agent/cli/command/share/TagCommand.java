@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
@@ -58,12 +57,11 @@ public final class TagCommand extends Command {
         String source = ArtifactLookup.parse(reference).toString();
         Strategy strategy = rolloutOptions.strategy();
         Goal goal = rolloutOptions.goal();
-        if (goal.waits() || !strategy.equals(Strategy.NONE)) agent(); // serves the version, if this machine has it
-        TagChange change = FetchingAgent.lookUp(
-                invocation(),
-                agent -> strategy.equals(Strategy.NONE)
-                        ? agent.trees().tag(source, tag, allowEmpty)
-                        : agent.trees().startRollout(new RolloutRequest(source, tag, strategy), allowEmpty));
+        if (goal.waits() || !strategy.equals(Strategy.NONE))
+            agent().start(); // serves the version, if this machine has it
+        TagChange change = agent().call(agent -> strategy.equals(Strategy.NONE)
+                ? agent.trees().tag(source, tag, allowEmpty)
+                : agent.trees().startRollout(new RolloutRequest(source, tag, strategy), allowEmpty));
         output().done(describe(change));
         Map<String, @Nullable Object> fields = TagMoves.report(invocation(), change, tag);
         RolloutId id = RolloutId.of(change.version(), new Reference.Tag(tag), change.counter());

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -36,8 +35,7 @@ public final class UntagCommand extends Command {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Reference parsed = ArtifactLookup.parse(reference);
         String removed = tagToRemove(parsed);
-        ArtifactVersion version =
-                FetchingAgent.lookUp(invocation(), agent -> agent.trees().untag(parsed.toString(), removed));
+        ArtifactVersion version = agent().call(agent -> agent.trees().untag(parsed.toString(), removed));
         output().done("removed the tag " + removed + " from " + version.reference());
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("reference", version.reference());

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -54,7 +53,7 @@ public final class WithdrawCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        List<ServedItem> unfinished = ServedItem.unfinishedDownloads(home());
+        List<ServedItem> unfinished = ServedItem.unfinishedDownloads(invocation());
         List<String> ofUnfinished = files.stream()
                 .filter(word -> !namedBy(word, unfinished).isEmpty())
                 .toList();
@@ -67,7 +66,7 @@ public final class WithdrawCommand extends Command {
             output().line(output().wording(
                             "withdrew " + share.name(), "withdrawn " + share.name() + "  " + share.content()));
         }
-        if (!reachesTracker(agent()))
+        if (!reachesTracker(agent().start()))
             output().note(
                             "the tracker is not answering, and will be told later; until then it may list what you withdrew");
         output().result(Map.of(
@@ -104,7 +103,9 @@ public final class WithdrawCommand extends Command {
         } catch (AgentException e) {
             if (e.kind() != AgentException.Kind.NOT_FOUND) throw e;
         }
-        agent().downloads().cancel(unfinished.stream().map(ServedItem::path).toList(), /* delete= */ false);
+        agent().start()
+                .downloads()
+                .cancel(unfinished.stream().map(ServedItem::path).toList(), /* delete= */ false);
         output().note("cancelled the unfinished download of " + word + "; its data is kept");
         return unfinished.stream()
                 .map(item -> {
@@ -134,9 +135,9 @@ public final class WithdrawCommand extends Command {
     }
 
     private List<Share> withdraw(List<String> named) throws IOException, AgentException, InterruptedException {
-        HomeState.checkIfStopped(
-                home(), store -> StoredShares.requireOffered(store, SharedTrees.namingNoStoredTree(store, named)));
-        return agent().withdraw(named);
+        agent().checkIfStopped(
+                        store -> StoredShares.requireOffered(store, SharedTrees.namingNoStoredTree(store, named)));
+        return agent().start().withdraw(named);
     }
 
     private boolean isReference(String word) {

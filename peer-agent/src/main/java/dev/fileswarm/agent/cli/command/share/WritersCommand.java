@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
@@ -100,8 +99,7 @@ public final class WritersCommand extends Command {
     }
 
     private void list(PeerName owner, Reference artifact) throws IOException, AgentException, InterruptedException {
-        List<ArtifactWriter> writers =
-                FetchingAgent.lookUp(invocation(), agent -> agent.trees().writers(artifact.toString()));
+        List<ArtifactWriter> writers = agent().call(agent -> agent.trees().writers(artifact.toString()));
         List<String> disabledKeys = writers.isEmpty()
                 ? List.of()
                 : member().read(tracker -> tracker.artifacts().disabledWriterKeys(owner, artifact.name()));
@@ -123,8 +121,7 @@ public final class WritersCommand extends Command {
         boolean isNew = member().read(tracker -> tracker.artifacts().sequence(owner, artifact.name()))
                         .lastNumber()
                 == 0;
-        WriterChange change = FetchingAgent.lookUp(
-                invocation(), agent -> agent.trees().addWriter(artifact.toString(), registered.value()));
+        WriterChange change = agent().call(agent -> agent.trees().addWriter(artifact.toString(), registered.value()));
         output().done(registered + (change.changed() ? " is now" : " is already") + " a writer of " + artifact
                 + ", with the key " + fingerprint(change.writer()));
         if (isNew) output().note(artifact + " has no versions yet; the first push creates it");
@@ -137,7 +134,7 @@ public final class WritersCommand extends Command {
     /** Standard output gets only the secret, so that it can be piped into a secret store. */
     private void addKey(Reference artifact, PeerName label) throws IOException, AgentException, InterruptedException {
         WriterKey key = WriterKey.generate();
-        WriterChange change = FetchingAgent.lookUp(invocation(), agent -> {
+        WriterChange change = agent().call(agent -> {
             boolean replaces = agent.trees().writers(artifact.toString()).stream()
                     .anyMatch(writer -> !writer.removed() && writer.name().equalsIgnoreCase(label.value()));
             WriterChange added = agent.trees()
@@ -156,8 +153,7 @@ public final class WritersCommand extends Command {
     }
 
     private void remove(Reference artifact, PeerName removed) throws IOException, AgentException, InterruptedException {
-        WriterChange change = FetchingAgent.lookUp(
-                invocation(), agent -> agent.trees().removeWriter(artifact.toString(), removed.value()));
+        WriterChange change = agent().call(agent -> agent.trees().removeWriter(artifact.toString(), removed.value()));
         output().done(change.writer().name() + " is no longer a writer of " + artifact
                 + "; the versions that it has pushed stay valid");
         output().result(fields(artifact, change));

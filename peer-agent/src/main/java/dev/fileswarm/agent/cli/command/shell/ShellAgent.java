@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Backoff;
 import dev.fileswarm.agent.base.time.Supervisor;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentException;
@@ -151,8 +150,8 @@ final class ShellAgent implements AutoCloseable {
         }
         // Settings may have changed since the last time.
         return mayStart
-                ? Optional.of(BackgroundAgent.runningOrStarted(invocation.at(invocation.surroundings())))
-                : BackgroundAgent.running(invocation.home());
+                ? Optional.of(invocation.at(invocation.surroundings()).agent().start())
+                : invocation.agent().running();
     }
 
     private boolean awaitWanted() throws InterruptedException {
@@ -181,7 +180,7 @@ final class ShellAgent implements AutoCloseable {
         heard.accept(entry.notice());
         try {
             invocation.output().requireWritten();
-            Optional<AgentService> agent = BackgroundAgent.running(invocation.home());
+            Optional<AgentService> agent = invocation.agent().running();
             if (agent.isPresent()) agent.get().people().markRead(List.of(entry.number()));
         } catch (IOException | AgentException | CommandFailure e) {
             // it is shown again, which is better than never
@@ -192,7 +191,7 @@ final class ShellAgent implements AutoCloseable {
     void leave() {
         try {
             thread.join(END_LIMIT_MILLIS); // or it would seem to be somebody else who follows
-            Optional<AgentService> agent = BackgroundAgent.startedHere(invocation.home());
+            Optional<AgentService> agent = invocation.agent().startedHere();
             if (agent.isEmpty()) return;
             AgentStatus status = agent.get().status();
             boolean isIdle = status.shares() == 0 && status.downloads() == 0;

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.shell;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.Supervisor;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.download.DownloadTable;
 import dev.fileswarm.agent.cli.command.download.FetchLines;
@@ -79,7 +78,7 @@ final class ShellDownloads implements AutoCloseable {
     }
 
     void lookNow() throws IOException, AgentException {
-        Optional<AgentService> agent = BackgroundAgent.running(invocation.home());
+        Optional<AgentService> agent = invocation.agent().running();
         List<DownloadStatus> all = agent.isPresent() ? agent.get().downloads().list() : List.of();
         for (DownloadStatus download : all) {
             boolean isRunning = download.state().equals(DownloadStatus.RUNNING);

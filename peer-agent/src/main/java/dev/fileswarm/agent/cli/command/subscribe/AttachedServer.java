@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
-import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.libc.FolderLock;
 import dev.fileswarm.agent.base.text.Advice;
@@ -218,7 +217,6 @@ final class AttachedServer {
 
     /** Looks the agent up anew, since it may have been restarted. */
     private Optional<AgentService> agent() throws IOException {
-        return LocalApiAddress.read(invocation.home().agentFile())
-                .map(address -> new LocalApiClient(address, CALL_TIMEOUT).agent());
+        return invocation.agent().address().map(address -> new LocalApiClient(address, CALL_TIMEOUT).agent());
     }
 }

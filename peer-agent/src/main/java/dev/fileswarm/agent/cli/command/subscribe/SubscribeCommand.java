@@ -5,7 +5,6 @@ import dev.fileswarm.agent.base.libc.FolderLock;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.WritesFolder;
@@ -200,7 +199,7 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
             if (subscription.bucket().isEmpty()) SubscribedFolder.prepare(subscription);
             return foreground ? runAgent(member().requireName().value(), null) : runServer(subscription);
         }
-        SubscriptionsService subscriptions = agent().subscriptions();
+        SubscriptionsService subscriptions = agent().start().subscriptions();
         Optional<BucketPath> bucket = subscription.bucket();
         if (bucket.isPresent()) tell(subscriptions.checkBucket(bucket.get()));
         subscriptions.subscribe(subscription);
@@ -233,11 +232,10 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
             try (FolderLock lease = server.awaitTurn().orElse(null)) {
                 if (lease == null) return runAgent(name, null);
                 requireNoStartOptions();
-                return server.run(agent());
+                return server.run(agent().start());
             } catch (AgentException e) {
                 // Another agent may have been starting at the same time, as after a boot.
-                if (!e.is(ErrorCode.HOME_IN_USE)
-                        || BackgroundAgent.running(home()).isEmpty()) throw e;
+                if (!e.is(ErrorCode.HOME_IN_USE) || !agent().isRunning()) throw e;
             }
         }
     }

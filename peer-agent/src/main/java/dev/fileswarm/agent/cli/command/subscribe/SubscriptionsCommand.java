@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
-import dev.fileswarm.agent.cli.access.HomeState;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
 import dev.fileswarm.agent.cli.home.DiskSettings;
@@ -26,7 +25,7 @@ public final class SubscriptionsCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<SubscriptionStatus> statuses =
-                HomeState.read(home(), agent -> agent.subscriptions().list(), _ -> onDisk());
+                agent().read(agent -> agent.subscriptions().list(), _ -> onDisk());
         Table table = new Table(output(), "subscription", "ARTIFACT", "STATE", "VERSION", "FOLDER");
         for (SubscriptionStatus status : statuses) {
             table.add(

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
-import dev.fileswarm.agent.cli.access.FetchingAgent;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.DiskSettings;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -35,7 +34,7 @@ public final class UnsubscribeCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        Subscription removed = FetchingAgent.lookUp(invocation(), agent -> unsubscribe(agent.subscriptions()));
+        Subscription removed = agent().call(agent -> unsubscribe(agent.subscriptions()));
         output().done("unsubscribed from " + removed.reference() + "; the files in " + removed.folder()
                 + (willBeDeleted(removed) ? " will be deleted, since delete-abandoned is set" : " stay"));
         output().result(Map.of("reference", removed.reference(), "folder", removed.folder()));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
@@ -122,7 +121,7 @@ class ServiceTest {
             service.install();
 
             assertThat(service.status()).isEqualTo(new Service.Status("fileswarm-agent.service", true, true, "active"));
-            assertThat(BackgroundAgent.running(invocation.home())).isPresent();
+            assertThat(invocation.agent().running()).isPresent();
             assertThat(folder.resolve("pid")).hasContent(pid);
             assertThat(folder.resolve("linger")).exists();
 

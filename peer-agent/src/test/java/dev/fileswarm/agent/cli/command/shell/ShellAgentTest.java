@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.command.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
@@ -79,8 +78,7 @@ class ShellAgentTest {
     @Test
     void leaving_ends_the_agent_that_the_shell_has_started_and_that_nobody_else_uses() throws Exception {
         startAndFollow();
-        PeopleService people =
-                BackgroundAgent.running(invocation.home()).orElseThrow().people();
+        PeopleService people = invocation.agent().running().orElseThrow().people();
         CountDownLatch isHeard = new CountDownLatch(1);
         Thread following = Thread.ofVirtual().start(() -> follow(people, isHeard));
         do {
@@ -100,7 +98,7 @@ class ShellAgentTest {
         Thread others = Thread.ofVirtual().start(() -> elsewhere.run("peer", "anna"));
         Await.until(() -> elsewhere.run("status").out().contains("anna at"));
         shell.leave();
-        assertThat(BackgroundAgent.startedHere(invocation.home())).isEmpty();
+        assertThat(invocation.agent().startedHere()).isEmpty();
         assertThat(elsewhere.run("status").out()).contains("anna at");
         elsewhere.run("stop");
         others.join();
@@ -116,7 +114,7 @@ class ShellAgentTest {
 
     private void startAndFollow() throws Exception {
         shell.want(true, true);
-        BackgroundAgent.runningOrStarted(invocation); // as long as that takes on a busy machine
+        invocation.agent().start(); // as long as that takes on a busy machine
         tracker.people.deliver("bob", "anna", "are you there?", true);
         Await.until(() -> shown().contains("bob: are you there?"));
     }

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
@@ -15,19 +15,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(30)
-class HomeStateTest {
+class AgentClientTest {
     @TempDir
     Path folder;
 
     @Test
     void a_store_that_an_agent_still_holds_is_read_once_it_is_free() throws Exception {
-        Home home = Home.choose(new CommandLineRunner(folder).surroundings(), null, null);
+        Invocation invocation = new Invocation(new CommandLineRunner(folder).surroundings(), new GlobalOptions());
         AtomicInteger attempts = new AtomicInteger();
 
-        Catalogue held = Catalogue.open(home.storeFolder());
+        Catalogue held = Catalogue.open(invocation.home().storeFolder());
         try {
-            List<DownloadStatus> downloads =
-                    HomeState.read(home, agent -> agent.downloads().list(), store -> {
+            List<DownloadStatus> downloads = invocation
+                    .agent()
+                    .read(agent -> agent.downloads().list(), store -> {
                         if (attempts.incrementAndGet() == 2) held.close();
                         return StoredDownloads.read(store);
                     });
