@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import java.io.IOException;
 import java.util.List;
@@ -54,6 +55,8 @@ public interface LookupService {
     /** Returns the latest versions of the matching artifacts, for display: their signatures are not checked. */
     List<ArtifactVersion> artifacts(@Nullable String words, @Nullable String owner, int limit)
             throws AgentException, IOException;
+
+    List<Archive> archives(String owner, String name) throws AgentException, IOException;
 
     /** Returns the first few artifacts with the name of a reference, as {@code OWNER/NAME}. Empty if the tracker cannot tell. */
     List<String> namesakes(String reference) throws AgentException, IOException;

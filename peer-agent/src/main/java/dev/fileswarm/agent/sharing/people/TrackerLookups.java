@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.ErrorCode;
 import dev.fileswarm.agent.service.FileRow;
 import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.Content;
 import dev.fileswarm.agent.tracker.Offer;
 import dev.fileswarm.agent.tracker.OfferFilter;
@@ -227,6 +228,11 @@ public final class TrackerLookups implements LookupService {
         return tracker.read(client -> client.artifacts().latest(words, peer(owner), limit)).stream()
                 .map(ArtifactVersion::of)
                 .toList();
+    }
+
+    @Override
+    public List<Archive> archives(String owner, String name) throws AgentException, IOException {
+        return tracker.read(client -> client.rollouts().archives(new PeerName(owner), new ArtifactName(name)));
     }
 
     @Override

@@ -9,8 +9,6 @@ import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ArtifactTag;
 import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.tracker.Archive;
-import dev.fileswarm.protocol.name.ArtifactName;
-import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,8 +92,7 @@ public final class VersionsCommand extends Command {
     }
 
     private List<Archive> archivesOf(ArtifactVersion version) throws IOException {
-        return member().read(tracker ->
-                tracker.rollouts().archives(new PeerName(version.owner()), new ArtifactName(version.name())));
+        return member().lookups().run(lookups -> lookups.archives(version.owner(), version.name()));
     }
 
     /** No column, because programs read the table by position. */
