@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  */
 public final class OldWords {
     private static final String OVER_UDP =
-            "is not needed, because peers use UDP automatically; to force it: get FILE --transport udp";
+            "is not needed, because agents use UDP automatically; to force it: get FILE --transport udp";
     private static final String NOTHING_ASKS =
             "only answers the question of \"get --confirm-at\"; to continue a paused download: resume FILE";
 

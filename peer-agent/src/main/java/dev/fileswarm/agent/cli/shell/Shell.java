@@ -192,7 +192,7 @@ public final class Shell {
                 return confirms("Send it to everyone online?") ? Optional.of("broadcast") : Optional.empty();
             if (REFUSALS.contains(lower(name))) break;
             if (isName(name)) return Optional.of("message " + name);
-            say("invalid peer name \"" + Printable.excerpt(name) + "\"");
+            say("invalid machine name \"" + Printable.excerpt(name) + "\"");
         }
         return Optional.empty();
     }

@@ -201,7 +201,7 @@ class ShellTest {
         ScriptedConsole console = terminal("hello", ScriptedConsole.CTRL_C, "hello", "no name", "?", "../x", "list");
         run(console);
 
-        assertThat(console.seen()).contains("invalid peer name \"no name\"", "nothing sent");
+        assertThat(console.seen()).contains("invalid machine name \"no name\"", "nothing sent");
         assertThat(host.ran).containsExactly(List.of("list"));
     }
 

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Reachability {
     private static final String ABOUT = "ports";
+    private static final String UNREACHABLE = "other machines cannot connect to this one";
 
     /** An agent that has just started is still advertising its addresses. */
     private static final int MAX_POLLS = 10;
@@ -80,9 +81,10 @@ final class Reachability {
         }
         if (bind != null && bind.isLoopbackAddress() && settings.host().isEmpty() && mayHaveRemoteMembers()) {
             return wrong(
-                    "other machines cannot connect to this peer",
-                    "the agent is set to listen on " + bind.getHostAddress() + " only",
-                    "remove " + invocation.config().locate("bind"));
+                            "other machines cannot connect to this peer",
+                            "the agent is set to listen on " + bind.getHostAddress() + " only",
+                            "remove " + invocation.config().locate("bind"))
+                    .onTerminal(UNREACHABLE);
         }
         Optional<String> service = BackgroundAgent.service(invocation);
         if (service.isPresent()) {
@@ -122,7 +124,7 @@ final class Reachability {
                             listening + ", but the tracker knows no address",
                             "the agent is not online",
                             Advice.ofCommand("status"))
-                    .onTerminal("the tracker has no address for this peer");
+                    .onTerminal("the tracker has no address for this machine");
         }
         if (isLocalOnly(listed) && mayHaveRemoteMembers()) {
             for (int polls = 0; polls < MAX_POLLS && isLocalOnly(listed); polls++) {
@@ -201,11 +203,12 @@ final class Reachability {
 
     private Finding localOnly(PeerEndpoint listed) {
         return wrong(
-                "other machines cannot connect to this peer",
-                "it is listed only at " + listed.host()
-                        + ": the agent listens on loopback, or reaches the tracker through a tunnel or a proxy",
-                "check \"bind\" and --bind, or set \"host\" in "
-                        + invocation.home().configFile() + "; then restart the agent");
+                        "other machines cannot connect to this peer",
+                        "it is listed only at " + listed.host()
+                                + ": the agent listens on loopback, or reaches the tracker through a tunnel or a proxy",
+                        "check \"bind\" and --bind, or set \"host\" in "
+                                + invocation.home().configFile() + "; then restart the agent")
+                .onTerminal(UNREACHABLE);
     }
 
     /** Finds an online agent that has no IP version in common with this one. */
@@ -217,12 +220,16 @@ final class Reachability {
                         && !ipVersions(peer.addresses()).equals(own))
                 .findFirst()
                 .map(peer -> Finding.caution(
-                        ABOUT,
-                        peer.name() + " may be unable to connect to this peer",
-                        "this peer is listed only with " + own.iterator().next() + ", and " + peer.name()
-                                + " only with "
-                                + ipVersions(peer.addresses()).iterator().next(),
-                        "give one of the two machines both IP versions, and let the tracker connect to it over both"));
+                                ABOUT,
+                                peer.name() + " may be unable to connect to this peer",
+                                invocation.output().wording("this machine", "this peer") + " is listed only with "
+                                        + own.iterator().next() + ", and " + peer.name()
+                                        + " only with "
+                                        + ipVersions(peer.addresses())
+                                                .iterator()
+                                                .next(),
+                                "give one of the two machines both IP versions, and let the tracker connect to it over both")
+                        .onTerminal(peer.name() + " may be unable to connect to this machine"));
     }
 
     /** Empty if that cannot be told, as for a host name. */
