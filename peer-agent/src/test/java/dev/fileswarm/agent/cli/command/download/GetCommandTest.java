@@ -247,7 +247,9 @@ class GetCommandTest {
         offer("gone.bin", "gone");
 
         assertThat(get.get().status()).as(get.get().err()).isZero();
-        assertThat(get.get().err()).contains("postponing gone.bin", "still waiting for gone.bin");
+        assertThat(get.get().err())
+                .contains("postponing gone.bin", "still waiting for gone.bin")
+                .doesNotContain("already being downloaded");
         assertThat(saved()).containsExactly("a.csv", "b.csv", "gone.bin");
     }
 
