@@ -56,7 +56,7 @@ launch_attach() {
 # Whether to offer the command to a running agent. Request.java has the same commands, and decides.
 may_run_warm() {
     case $command_word in
-        list | push | rollback | rollout | search | status | tag | versions | who) ;;
+        get | list | pull | push | rollback | rollout | search | status | versions | who) ;;
         *) return 1 ;;
     esac
     case $user_options in *[!\ ]*) return 1 ;; esac
@@ -68,7 +68,8 @@ may_run_warm() {
 launch_warm() {
     find_called
     select_cache warm "$agent_jar" "$@"
-    exec_java warm '' "-Dfileswarm.called=$called" -cp "$agent_jar" dev.fileswarm.agent.cli.WarmMain "$home/agent.sock" "$0" "$@"
+    exec_java warm '' "-Dfileswarm.launcher=$launcher" "-Dfileswarm.called=$called" \
+        -cp "$agent_jar" dev.fileswarm.agent.cli.WarmMain "$home/agent.sock" "$0" "$@"
 }
 
 # Sets $called, for hints that repeat the command.

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -40,6 +42,13 @@ class WarmCommandsTest {
                     .isEqualTo(missing);
             Fileswarm unread = user.through("bash", "-c", "exec > >(:); wait $!; exec \"$@\"", "-");
             assertThat(unread.run("status").expect(141).err()).isEmpty();
+
+            Path copy = folder.resolve("private");
+            user.through("sh", "-c", "umask 057; exec \"$@\"", "-")
+                    .run("get", "warm/warmed", "-o", copy.toString())
+                    .expect(0);
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy.resolve("weights"))))
+                    .isEqualTo("rw--w----");
 
             Running waiting = startWarmPush(user, source);
             agent.kill();

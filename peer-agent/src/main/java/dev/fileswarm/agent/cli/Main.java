@@ -4,11 +4,12 @@ import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.Resumable;
 import dev.fileswarm.agent.cli.command.account.JoinThen;
 import dev.fileswarm.agent.cli.command.help.HelpJson;
 import dev.fileswarm.agent.cli.command.help.HelpText;
 import dev.fileswarm.agent.cli.command.help.Overview;
-import dev.fileswarm.agent.cli.command.rollout.RemainingWait;
 import dev.fileswarm.agent.cli.command.service.SystemAccount;
 import dev.fileswarm.agent.cli.failure.ErrorPrinter;
 import dev.fileswarm.agent.cli.output.JsonLine;
@@ -189,10 +190,13 @@ public final class Main extends GlobalOptions implements Runnable {
     static int resume(Surroundings surroundings, List<String> arguments, LostAgentException lost) {
         CommandLine commandLine = commandLine(surroundings, arguments);
         ErrorPrinter errors = new ErrorPrinter(surroundings, commandLine.getCommand(), arguments);
-        commandLine.setExecutionStrategy(_ -> {
+        commandLine.setExecutionStrategy(parsed -> {
             try {
-                RemainingWait rest = new RemainingWait(
-                        lost.checkpoint().orElseThrow(() -> new AgentEndedException("the agent exited", lost)));
+                String checkpoint =
+                        lost.checkpoint().orElseThrow(() -> new AgentEndedException("the agent exited", lost));
+                if (checkpoint.equals(Program.FINISHED)) return ExitStatus.OK.code();
+                Resumable command = parsed.asCommandLineList().getLast().getCommand();
+                Command rest = command.remainderAfter(checkpoint);
                 rest.attach(new Invocation(surroundings, commandLine.getCommand()));
                 return rest.call();
             } catch (Exception e) {

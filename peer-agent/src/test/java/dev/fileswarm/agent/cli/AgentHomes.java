@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
@@ -49,6 +50,12 @@ public final class AgentHomes {
     public static void succeed(CommandLineRunner home, String... arguments) {
         var ran = home.run(arguments);
         assertThat(ran.status()).as(ran.err()).isZero();
+    }
+
+    /** Returns when the agent of the home serves nothing any more. */
+    public void stop(CommandLineRunner home) {
+        succeed(home, "stop");
+        Threads.awaitEnd(agents.remove(home));
     }
 
     public void stop() throws InterruptedException {

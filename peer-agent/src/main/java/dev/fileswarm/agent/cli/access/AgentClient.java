@@ -102,7 +102,7 @@ public final class AgentClient {
     }
 
     /** The agent may have been part of another {@code get}, which users do not know as an agent. */
-    private static void noteEnded(Output output) {
+    public static void noteEnded(Output output) {
         output.note(output.wording(
                 "this command was working through another get or an agent, which has stopped; continuing without it and its limits",
                 "the agent has stopped; continuing with the saved settings, without its options and limits"));

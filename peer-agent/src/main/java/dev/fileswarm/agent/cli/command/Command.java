@@ -10,6 +10,7 @@ import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.ErrorCode;
@@ -30,10 +31,19 @@ public abstract class Command implements Callable<Integer> {
 
     protected abstract ExitStatus run() throws Exception;
 
+    /** Lets a warm command refuse arguments with which it would behave differently in the agent. */
+    protected boolean needsOwnProcess() {
+        return false;
+    }
+
     @Override
     public final Integer call() throws Exception {
+        Program program = surroundings().program();
+        if (program.isInAgent() && needsOwnProcess()) return Program.DECLINED;
         try {
-            return runWithCurrentAgent().code();
+            ExitStatus status = runWithCurrentAgent();
+            if (status == ExitStatus.OK) program.checkpoint(Program.FINISHED);
+            return status.code();
         } catch (AgentException e) {
             if (ProblemCode.NOT_SIGNED_IN.equals(e.code())) member().requireNotBanned();
             throw e;

@@ -13,6 +13,12 @@ import picocli.CommandLine;
  */
 @NullMarked
 public interface Program {
+    /** The status of a command in the agent that has done nothing, and that its client must run. */
+    int DECLINED = -1;
+
+    /** The checkpoint of a command that has succeeded and printed everything. */
+    String FINISHED = "";
+
     /** The names and aliases of the commands, sorted. */
     Set<String> commands();
 

@@ -20,7 +20,7 @@ final class Connection implements AutoCloseable {
     enum Kind {
         /** The agent's first message, with its {@link ProcessTraits}. */
         READY,
-        /** The client's {@link Request}. After sending it, the client may run the command itself only if it is declined. */
+        /** The client's {@link Request}. After sending it, the client may run the command itself only if it is declined or repeatable. */
         RUN,
         DECLINED,
         /** Bytes for stdout, as Latin-1. */

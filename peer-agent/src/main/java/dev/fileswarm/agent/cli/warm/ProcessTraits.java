@@ -20,11 +20,7 @@ final class ProcessTraits {
 
     /** Fails on a system without Linux's {@code /proc}. */
     static List<String> current() throws IOException {
-        List<String> traits = new ArrayList<>();
-        for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
-            String name = line.split(":", 2)[0];
-            if (RIGHTS.contains(name)) traits.add(line);
-        }
+        List<String> traits = statusLines(RIGHTS);
         for (String name : NAMESPACES)
             traits.add(Files.readSymbolicLink(Path.of("/proc/self/ns", name)).toString());
         traits.add(String.valueOf(
@@ -36,6 +32,21 @@ final class ProcessTraits {
         traits.add(Program.version());
         traits.add(versionOf(System.getProperty("java.class.path")));
         return traits;
+    }
+
+    /** Matters only to a command that creates files outside the home. */
+    static String umask() throws IOException {
+        List<String> lines = statusLines(Set.of("Umask"));
+        // Before Linux 4.7 it is unknown, and must equal that of no other process.
+        return lines.isEmpty() ? Long.toString(ProcessHandle.current().pid()) : lines.getFirst();
+    }
+
+    private static List<String> statusLines(Set<String> names) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
+            if (names.contains(line.split(":", 2)[0])) lines.add(line);
+        }
+        return lines;
     }
 
     private static String securityLabel() {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.sharing.artifact.WriterKey;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -18,16 +19,14 @@ record Request(
         String calledAs,
         String userHome,
         String workingFolder,
+        String umask,
         boolean outIsTerminal,
         boolean errIsTerminal,
         List<String> arguments,
         Map<String, String> environment) {
-    /**
-     * These neither prompt, start programs, lock files, hold a tree's index nor create files outside the home, where the umask
-     * would matter. {@code packaging/lib/launch.sh} has the same list.
-     */
+    /** These neither prompt, start programs, lock files nor hold a tree's index. {@code packaging/lib/launch.sh} has the same list. */
     static final List<String> COMMANDS =
-            List.of("list", "push", "rollback", "rollout", "search", "status", "tag", "versions", "who");
+            List.of("get", "list", "pull", "push", "rollback", "rollout", "search", "status", "versions", "who");
 
     /** A wait outlives the agent, and only {@code push} hands its wait back to the client. */
     private static final String WAIT_OPTION = "--(wait|watch)(=.*)?";
@@ -36,14 +35,15 @@ record Request(
             "|",
             "--system(=.*)?", // starts a program
             "--(dry-run|limit)(=.*)?", // may need much memory
-            "--(rollback-on-failure|wait-copies)(=.*)?", // must outlive the agent
+            "--(keep|rollback-on-failure|wait-copies)(=.*)?", // must outlive the agent
             ".*(dev/(fd|std|tty)|proc/(thread-)?self).*"); // another file in each process
 
-    static Request of(Surroundings client, List<String> arguments) {
+    static Request of(Surroundings client, List<String> arguments) throws IOException {
         return new Request(
                 client.program().calledAs(),
                 client.userHome().toString(),
                 client.workingFolder().toString(),
+                ProcessTraits.umask(),
                 client.outIsTerminal(),
                 client.errIsTerminal(),
                 arguments,
@@ -51,15 +51,25 @@ record Request(
     }
 
     /** Whether the command is safe in the agent, and behaves there as in its own process. */
-    boolean canRunInAgent() {
+    boolean canRunInAgent() throws IOException {
         String command = GlobalOptions.commandWord(arguments);
         return command != null
                 && COMMANDS.contains(command)
                 && (command.equals("push") || !hasArgument(WAIT_OPTION))
+                && (!(command.equals("get") || command.equals("pull")) || umask.equals(ProcessTraits.umask()))
                 && !hasArgument(COLD_ARGUMENT)
                 && !MissingPath.isUndecodable(workingFolder)
                 && !environment.containsKey(WriterKey.VARIABLE)
                 && !environment.containsKey(JoinEnvironment.LINK);
+    }
+
+    /** Whether the command changes nothing in the agent's process before its first checkpoint. */
+    boolean isRepeatable() {
+        return switch (GlobalOptions.commandWord(arguments)) {
+            case "get", "list", "pull", "search", "status", "versions", "who" -> true;
+            case "rollout" -> !hasArgument("(?i)start");
+            case null, default -> false;
+        };
     }
 
     private boolean hasArgument(String pattern) {
@@ -67,7 +77,7 @@ record Request(
     }
 
     List<String> encode() {
-        List<String> fields = new ArrayList<>(List.of(calledAs, userHome, workingFolder));
+        List<String> fields = new ArrayList<>(List.of(calledAs, userHome, workingFolder, umask));
         fields.add(Boolean.toString(outIsTerminal));
         fields.add(Boolean.toString(errIsTerminal));
         fields.add(Integer.toString(arguments.size()));
@@ -79,6 +89,7 @@ record Request(
     static Request decode(List<String> encoded) {
         Iterator<String> fields = encoded.iterator();
         return new Request(
+                fields.next(),
                 fields.next(),
                 fields.next(),
                 fields.next(),

@@ -13,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -23,10 +24,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Has the agent run a command, and writes its output. */
+/**
+ * Has the agent run a command, and writes its output. The answer of a repeatable command is held back until it is complete, so that
+ * the command can start over if the agent exits.
+ */
 public final class WarmClient {
     private final Connection agent;
     private final Surroundings surroundings;
+    private final List<Message> held = new ArrayList<>(); // the relay's, until that has ended
+    private volatile boolean canStartOver;
     private volatile @Nullable String checkpoint;
 
     private WarmClient(Connection agent, Surroundings surroundings) {
@@ -35,7 +41,7 @@ public final class WarmClient {
     }
 
     /**
-     * Returns the exit status, or empty if the agent has not started the command and never will. An interrupt acts as Ctrl-C.
+     * Returns the exit status, or empty if the caller has to run the command. An interrupt acts as Ctrl-C.
      */
     public static OptionalInt run(
             Path socket, Duration acceptTimeout, Surroundings surroundings, List<String> arguments)
@@ -58,12 +64,14 @@ public final class WarmClient {
     }
 
     private OptionalInt await(Request request) throws LostAgentException, InterruptedException {
+        canStartOver = request.isRepeatable();
         try (agent) {
             agent.send(Kind.RUN, request.encode());
             Future<OptionalInt> status = inBackground(this::relay);
             try {
                 return status.get();
             } catch (ExecutionException e) {
+                if (canStartOver) return OptionalInt.empty();
                 throw new LostAgentException(checkpoint, e);
             } catch (InterruptedException e) {
                 return OptionalInt.of(interrupt(status));
@@ -76,6 +84,7 @@ public final class WarmClient {
         try {
             return status.get().orElse(ExitStatus.INTERRUPTED.code());
         } catch (ExecutionException e) {
+            writeHeld();
             return ExitStatus.INTERRUPTED.code(); // the agent disconnects if the command has no last words
         }
     }
@@ -84,8 +93,10 @@ public final class WarmClient {
         while (true) {
             Message message = agent.receive();
             if (message.kind() == Kind.DECLINED) return OptionalInt.empty();
-            if (message.kind() == Kind.EXIT)
+            if (message.kind() == Kind.EXIT) {
+                writeHeld();
                 return OptionalInt.of(Integer.parseInt(message.fields().getFirst()));
+            }
             handle(message);
         }
     }
@@ -93,15 +104,35 @@ public final class WarmClient {
     private void handle(Message message) throws IOException {
         List<String> fields = message.fields();
         switch (message.kind()) {
-            case OUT, ERR -> stream(message.kind()).writeBytes(fields.getFirst().getBytes(StandardCharsets.ISO_8859_1));
-            case FLUSH -> agent.send(Kind.REPLY, failureOf(stream(Kind.valueOf(fields.getFirst()))));
+            case OUT, ERR -> write(message);
+            case FLUSH -> flush(Kind.valueOf(fields.getFirst()));
             case COLUMNS ->
                 agent.send(
                         Kind.REPLY,
                         List.of(Integer.toString(surroundings.columns().getAsInt())));
-            case CHECKPOINT -> checkpoint = fields.getFirst();
+            case CHECKPOINT -> {
+                checkpoint = fields.getFirst();
+                writeHeld();
+            }
             default -> throw new IOException("unexpected message " + message.kind());
         }
+    }
+
+    private void writeHeld() {
+        canStartOver = false;
+        for (Message message : held) write(message);
+        held.clear();
+    }
+
+    /** Notes that precede the answer pass at once. Later ones keep their place in it. */
+    private void write(Message message) {
+        if (canStartOver && (message.kind() == Kind.OUT || !held.isEmpty())) held.add(message);
+        else stream(message.kind()).writeBytes(message.fields().getFirst().getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private void flush(Kind kind) {
+        if (kind == Kind.OUT && !held.isEmpty()) writeHeld();
+        agent.send(Kind.REPLY, failureOf(stream(kind)));
     }
 
     private PrintStream stream(Kind kind) {

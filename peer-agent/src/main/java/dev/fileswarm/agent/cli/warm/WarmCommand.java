@@ -62,7 +62,7 @@ final class WarmCommand {
                 sender) {
             int status = farewell.run(() -> surroundings.program().run(surroundings, arguments));
             Thread.interrupted(); // a leftover interrupt would discard the unsent messages
-            tell(Kind.EXIT, Integer.toString(status));
+            tell(status == Program.DECLINED ? Kind.DECLINED : Kind.EXIT, Integer.toString(status));
         }
     }
 

@@ -114,8 +114,8 @@ class WarmServerTest {
     @Test
     void ctrl_c_reaches_only_its_own_command_whose_last_words_arrive() throws Exception {
         body = there -> Farewell.before(() -> waitForInterrupt(there));
-        Client first = startClient();
-        Client second = startClient();
+        Client first = startClient("push a");
+        Client second = startClient("push a");
 
         assertThat(first.interrupt()).hasValue(130);
         assertThat(err).hasToString("interrupted");
@@ -131,7 +131,7 @@ class WarmServerTest {
             return 0;
         };
 
-        assertThat(startClient().interrupt()).hasValue(130);
+        assertThat(startClient("push a").interrupt()).hasValue(130);
         assertThat(ended.get()).isEqualTo(130);
         assertThat(err.size()).isZero();
     }
@@ -140,7 +140,7 @@ class WarmServerTest {
     void a_busy_agent_declines_and_one_that_exits_fails_its_commands() throws Exception {
         body = this::waitForInterrupt;
         List<Client> clients = new ArrayList<>();
-        for (int i = 0; i < WarmServer.MAX_COMMANDS; i++) clients.add(startClient());
+        for (int i = 0; i < WarmServer.MAX_COMMANDS; i++) clients.add(startClient("push a"));
         assertThat(run("list")).isEmpty();
 
         server.close();
@@ -157,7 +157,8 @@ class WarmServerTest {
                 "--json",
                 "--as list doctor",
                 "--system status",
-                "get a",
+                "tag a stable",
+                "push a --keep 2",
                 "rollout status a --watch",
                 "push /dev/fd/3",
                 "push a --dry-run",
@@ -217,6 +218,44 @@ class WarmServerTest {
     }
 
     @Test
+    void only_a_command_that_changes_nothing_starts_over_and_its_first_answer_is_dropped() throws Exception {
+        body = there -> {
+            there.out().print("half");
+            there.err().flush(); // returns when the client has received both
+            return waitForInterrupt(there);
+        };
+        Client list = startClient("list");
+        Client status = startClient("rollout status a");
+        Client start = startClient("rollout START a");
+
+        server.close();
+
+        assertThat(list.status().get()).isEmpty();
+        assertThat(status.status().get()).isEmpty();
+        assertThatThrownBy(start.status()::get).hasCauseInstanceOf(LostAgentException.class);
+        assertThat(out).hasToString("half");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "get a b",
+                "pull *.csv",
+                "get a -o-",
+                "get a --confirm-at 5%",
+                "get a -vb",
+                "rollout retry a",
+                "rollout promote a"
+            })
+    void a_command_declines_arguments_in_silence(String line) throws Exception {
+        server.close();
+        server = WarmServer.start(home, CommandLineRunner.PROGRAM, Map.of());
+
+        assertThat(run(line)).isEmpty();
+        assertThat(out.size() + err.size()).isZero();
+    }
+
+    @Test
     void the_launcher_offers_the_commands_that_the_agent_takes() {
         assertThat(Path.of("../packaging/lib/launch.sh"))
                 .content()
@@ -241,8 +280,8 @@ class WarmServerTest {
         }
     }
 
-    private Client startClient() throws InterruptedException {
-        FutureTask<OptionalInt> status = new FutureTask<>(() -> run("list"));
+    private Client startClient(String line) throws InterruptedException {
+        FutureTask<OptionalInt> status = new FutureTask<>(() -> run(line));
         Thread thread = Thread.startVirtualThread(status);
         started.acquire();
         Await.until(() -> thread.getState() == Thread.State.WAITING);

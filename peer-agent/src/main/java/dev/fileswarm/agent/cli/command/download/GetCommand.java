@@ -1,16 +1,19 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.NamePattern;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
 import dev.fileswarm.agent.cli.command.OptionGroup;
+import dev.fileswarm.agent.cli.command.Resumable;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Farewell;
+import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadStatus;
@@ -32,6 +35,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Downloads files and artifacts. */
 @NullMarked
@@ -59,7 +63,7 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(
         title = "Control the transfer",
         options = "--from --reuse --give-up-after --confirm-at --transport --limit-up --limit-down")
-public final class GetCommand extends Command implements HasTargetVolume {
+public final class GetCommand extends Command implements HasTargetVolume, Resumable {
     private static final Pattern LOCAL_PATH = Pattern.compile("(\\.{1,2}|\\.{0,2}/.*|.*/)");
 
     @Parameters(
@@ -107,6 +111,25 @@ public final class GetCommand extends Command implements HasTargetVolume {
 
     @Mixin
     LimitOptions limits = new LimitOptions();
+
+    /** The download that this command began in an agent which has exited. A tag is not resolved again. */
+    private @Nullable FetchRequest begun;
+
+    /** A checkpoint describes one download to a disk. */
+    @Override
+    protected boolean needsOwnProcess() {
+        return operands.size() > 1
+                || NamePattern.parse(operands.getFirst()).isPresent()
+                || Destination.meansStdout(outputPath)
+                || confirmAt != null
+                || background;
+    }
+
+    @Override
+    public Command remainderAfter(String checkpoint) {
+        begun = JsonMapper.shared().readValue(checkpoint, FetchRequest.class);
+        return this;
+    }
 
     @Override
     public Optional<Path> targetFolder() {
@@ -171,7 +194,7 @@ public final class GetCommand extends Command implements HasTargetVolume {
     private ExitStatus get(Destination destination, GetQueue.Transfer transfer)
             throws IOException, AgentException, InterruptedException {
         FailuresAmongMany failures = new FailuresAmongMany(invocation());
-        Operands.Resolved resolved = Operands.resolve(operands, invocation(), options, destination, failures);
+        Operands.Resolved resolved = resolve(destination, failures);
         if (resolved.wanted().size() > 1) requireFitForSeveral(destination);
         if (resolved.wanted().isEmpty()) failures.endIfAny();
 
@@ -195,6 +218,14 @@ public final class GetCommand extends Command implements HasTargetVolume {
                                 ? Map.of("count", results.size())
                                 : results.getFirst().fields());
         return ExitStatus.OK;
+    }
+
+    private Operands.Resolved resolve(Destination destination, FailuresAmongMany failures)
+            throws IOException, AgentException {
+        FetchRequest request = begun;
+        if (request == null) return Operands.resolve(operands, invocation(), options, destination, failures);
+        AgentClient.noteEnded(output());
+        return new Operands.Resolved(List.of(_ -> request), /* isBatch= */ false);
     }
 
     private void runThroughAgent(GetQueue queue) throws IOException, AgentException, InterruptedException {
@@ -226,8 +257,11 @@ public final class GetCommand extends Command implements HasTargetVolume {
         List<String> reuse = options.reusePaths(surroundings());
         if (dryRun) return (agent, request, listener) -> DryRun.of(agent, request.withReuse(reuse), listener);
         GetQueue.Transfer transfer = transfer(destination);
-        return (agent, request, listener) ->
-                transfer.run(agent, destination.prepare(request.withReuse(reuse)), listener);
+        Program program = surroundings().program();
+        return (agent, request, listener) -> {
+            if (program.isInAgent()) program.checkpoint(JsonMapper.shared().writeValueAsString(request));
+            return transfer.run(agent, destination.prepare(request.withReuse(reuse)), listener);
+        };
     }
 
     private GetQueue.Transfer transfer(Destination destination) {

@@ -102,6 +102,12 @@ public final class RolloutCommand extends Command {
             description = "With start: move the tag even if the version has no data and the tag's version has some.")
     boolean allowEmpty;
 
+    /** These two change a rollout without the agent, so its exit must not fail them. */
+    @Override
+    protected boolean needsOwnProcess() {
+        return action == Action.RETRY || action == Action.PROMOTE;
+    }
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
 

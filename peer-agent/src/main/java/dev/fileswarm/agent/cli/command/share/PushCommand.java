@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.OptionGroup;
+import dev.fileswarm.agent.cli.command.Resumable;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
 import dev.fileswarm.agent.cli.command.rollout.RemainingWait;
 import dev.fileswarm.agent.cli.command.rollout.RolloutId;
@@ -90,7 +91,7 @@ import picocli.CommandLine.Parameters;
         title = "Choose and check the files",
         options = "--exclude --follow-links --outside-links --strict --allow-empty --rehash")
 @OptionGroup(title = "Save bandwidth", options = "--reuse --limit-up --limit-down")
-public final class PushCommand extends Command {
+public final class PushCommand extends Command implements Resumable {
     @Parameters(index = "0", paramLabel = "PATH", description = "A folder or a file.")
     Path path = Path.of("");
 
@@ -212,6 +213,11 @@ public final class PushCommand extends Command {
         fields.putAll(rolloutOptions.await(invocation(), rollout, goal, !report.moved()));
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    @Override
+    public Command remainderAfter(String checkpoint) {
+        return new RemainingWait(checkpoint);
     }
 
     private PushReport pushMakingRoom(PushRequest request) throws IOException, AgentException, InterruptedException {
