@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.service.FileRow;
+import dev.fileswarm.agent.tracker.Archive;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
@@ -64,6 +65,18 @@ class LookupsTest {
         var mistyped = anna.run("get", "reprot.pdf");
         assertThat(mistyped.status()).isEqualTo(3);
         assertThat(mistyped.err()).contains("did you mean \"report.pdf\"?");
+    }
+
+    @Test
+    void archives_are_listed_by_the_agent() throws IOException {
+        succeed(anna, "push", file);
+        Invocation invocation = new Invocation(anna.surroundings(), new GlobalOptions());
+        Lookups lookups = invocation.member().lookups();
+
+        List<Archive> archives = lookups.run(service -> service.archives("anna", "model"));
+
+        assertThat(archives).isEmpty();
+        assertThat(lookups.ranInAgent()).isTrue();
     }
 
     @Test
