@@ -112,21 +112,29 @@ def send_tree(publisher: Machine, receiver: Machine) -> None:
     expect(current, second, "a rollback")
 
 
-def send_step(current: Machine, earlier: Machine) -> None:
-    """An earlier agent updates to a version that names a patch, and applies the patch if it can."""
-    name = f"step-for-{earlier.name}"
-    weights = bytearray(random.Random(name).randbytes(WEIGHT_BYTES))
+def send_step(publisher: Machine, receiver: Machine) -> str:
+    """The receiver updates to a version that names a patch, and applies the patch if it can. Returns the artifact."""
+    name = f"step-{publisher.name}-to-{receiver.name}"
+    reference, copy = f"{publisher.name}/{name}", receiver.folder / name
+    weights = bytearray(random.Random(reference).randbytes(WEIGHT_BYTES))
     for step in range(2):
         weights[step::100] = bytes(value ^ 1 for value in weights[step::100])
-        (current.folder / name).write_bytes(weights)
-        pushed = json.loads(current.run("push", name, "--snapshot", "--json").splitlines()[-1])
-        fetched = json.loads(earlier.run("get", f"{current.name}/{name}", *GIVE_UP, "--json").splitlines()[-1])
-        require((earlier.folder / name).read_bytes() == weights, f"{earlier.folder / name} differs after step {step}")
+        (publisher.folder / name).write_bytes(weights)
+        pushed = json.loads(publisher.run("push", name, "--snapshot", "--json").splitlines()[-1])
+        fetched = json.loads(receiver.run("get", reference, *GIVE_UP, "--json").splitlines()[-1])
+        require(copy.read_bytes() == weights, f"{copy} differs after step {step}")
     require("patch" in pushed, f"the second version of {name} has no patch")
-    if earlier.release.has_successions:  # from 0.5.0
-        require(fetched["bytes"] == 0, f"{earlier.name} fetched {fetched['bytes']} bytes of {name} despite the patch")
+    if receiver.release.has_successions:  # from 0.5.0
+        require(fetched["bytes"] == 0, f"{receiver.name} fetched {fetched['bytes']} bytes of {name} despite the patch")
+    return reference
+
+
+def exchange_steps(current: Machine, earlier: Machine) -> None:
+    reference = send_step(current, earlier)
     if earlier.release.has_readers:  # from 0.3.0, the current command can download through that agent
-        current.release.run(earlier.name, "get", f"{current.name}/{name}", *GIVE_UP)
+        current.release.run(earlier.name, "get", reference, *GIVE_UP)
+    if earlier.release.has_successions:  # from 0.5.0, that agent makes patches
+        send_step(earlier, current)
 
 
 def look_up_beside(current: Machine, earlier: Machine) -> None:
@@ -280,7 +288,7 @@ def exchange(current: Machine, released: Machine, tracker: Release) -> list[str]
             send(released, current)
             exchanged.append(kind)
     if tracker.has_artifacts and released.release.has_artifacts:
-        send_step(current, released)
+        exchange_steps(current, released)
         look_up_beside(current, released)
     if not tracker.has_readers:
         refuse_readers(current)
