@@ -153,6 +153,9 @@ class Installation:
     def deploy(self, values: Json, *command: str, chart: Path = CHART) -> None:
         arguments = [*command, "fileswarm", str(chart), "--values=-", "--wait"]
         self.helm_output += self.system.helm(*arguments, stdin=json.dumps(values).encode())
+        self.await_deployed()
+
+    def await_deployed(self) -> None:
         self.system.kubectl("rollout", "status", "daemonsets,deployments", f"--timeout={TIMEOUT_SECONDS}s")
         self.system.await_ready()
 

@@ -6,6 +6,7 @@ import tempfile
 
 from cluster import Json, expect, is_ready, manifest, run, wait_for
 from installation import AGENTS, CHART, EXAMPLES, PUSH, WAIT, Installation, guide_block, rows
+from serving import add_to_service, remove_from_service, steady_client
 
 
 def conditions(test: Installation) -> Json:
@@ -19,8 +20,8 @@ def expect_scheduled_pod(test: Installation) -> None:
     test.expect_serving(test.version, "scheduled")
 
 
-def from_release(test: Installation) -> None:
-    """The pods of an earlier release's chart serve through helm upgrade, and take the next version"""
+def install_former(test: Installation) -> list[str]:
+    """Installs the earlier release's chart, and returns pods of its example that serve the first version."""
     folder, tag = test.options.former_helm, test.options.former_tag
     values = copy.deepcopy(test.values)
     values["image"]["tag"] = tag
@@ -32,13 +33,47 @@ def from_release(test: Installation) -> None:
     pods = test.create_pods("former", spec).values()
     test.push()
     test.expect_serving(1, *pods)
-    before = conditions(test)
-    test.deploy(test.values, "upgrade", "--reset-then-reuse-values")
-    test.expect_serving(1, *pods)
-    expect(conditions(test), before, "the pods' conditions")
-    test.push("--canary=1")
-    test.expect_serving(2, *pods)
-    test.apps.kubectl("replace", f"--filename={EXAMPLES}/server.yaml")
+    return list(pods)
+
+
+def expect_image_tag(test: Installation, tag: str) -> None:
+    running = [pod for pod in test.system.pods().values() if "deletionTimestamp" not in pod["metadata"]]
+    images = {container["image"] for pod in running for container in pod["spec"]["containers"]}
+    expect({image.rpartition(":")[2] for image in images}, {tag}, "the tags of the chart's images")
+
+
+def push_and_roll_back(test: Installation, *pods: str) -> None:
+    good = test.loaded_version(pods[0])
+    test.push("--canary=1", "--batch=1")
+    test.expect_serving(test.version, *pods)
+    test.fileswarm("rollback", "team/model", *WAIT)
+    test.expect_serving(good, *pods)
+
+
+def from_release(test: Installation) -> None:
+    """A client loses no request through helm upgrade from an earlier release, nor in rollouts to old and new pods"""
+    former = install_former(test)
+    with steady_client(test, *former):
+        before = conditions(test)
+        test.upgrade(image=test.values["image"])
+        expect_image_tag(test, test.options.tag)
+        test.system.helm("rollback", "fileswarm", "--wait")
+        test.await_deployed()
+        expect_image_tag(test, test.options.former_tag)
+        test.deploy(test.values, "upgrade", "--reset-then-reuse-values")
+        expect_image_tag(test, test.options.tag)
+        test.expect_serving(1, *former)
+        expect(conditions(test), before, "the pods' conditions")
+        push_and_roll_back(test, *former)
+
+        test.apps.kubectl("replace", f"--filename={EXAMPLES}/server.yaml")
+        recreated = test.create_pods("recreated").values()
+        test.expect_serving(1, *recreated)
+        add_to_service(test, *recreated)
+        remove_from_service(test, *former)  # before 0.6.0, the examples have no preStop hook
+        test.apps.kubectl("delete", "pods", *former)
+        push_and_roll_back(test, *recreated)
+    test.push()  # later steps expect the newest version
 
 
 def reserve(test: Installation) -> None:

@@ -2,7 +2,9 @@
 
 import re
 import time
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from pathlib import Path
 
 from cluster import Json, expect, wait_for
@@ -100,30 +102,51 @@ def survive(test: Installation) -> None:
     test.expect_serving(test.version, *pods)
 
 
-def deletion(test: Installation) -> None:
-    """A client of a Service loses no request while a pod of each example is deleted"""
-    client, stop_file = test.create_pod("client", test.nodes[0]), "/run/model/stop"
-    remaining = test.create_pod("remaining", test.nodes[0])
-    deleted = [test.create_pod(f"deleted-{name}", test.nodes[1], test.example(name)) for name in POD_EXAMPLES]
+@contextmanager
+def steady_client(test: Installation, *pods: str) -> Iterator[None]:
+    """Puts the pods behind a Service, and fails if a client of it loses a request during the block."""
+    spec, stop_file = test.example("get"), "/tmp/stop"
+    spec["containers"][0].update(
+        command=["sleep", "infinity"], readinessProbe=None, volumeMounts=[{"name": "models", "mountPath": "/tmp"}]
+    )
+    spec.update(initContainers=[], terminationGracePeriodSeconds=1)
+    client = test.create_pod("client", test.nodes[0], spec)
     test.apps.await_ready()
-    test.apps.kubectl("label", "pods", remaining, *deleted, "app=served")
-    test.apps.kubectl("expose", "pod", remaining, "--name=served", "--port=8000", "--selector=app=served")
+    test.apps.kubectl("create", "service", "clusterip", "served", "--tcp=8000")
     address = test.apps.get("service", "served")["spec"]["clusterIP"]
     script = Path(__file__).with_name("steady_client.py").read_text()
-
-    def has_served(pod: str) -> bool:
-        return "GET /steady" in test.apps.kubectl("logs", pod, "--container=server")
-
     with ThreadPoolExecutor() as background:
         failures = background.submit(test.apps.exec, client, "python3", "-c", script, address, stop_file)
         try:
-            wait_for("a request at every pod", lambda: failures.done() or all(map(has_served, [remaining, *deleted])))
-            for pod in deleted:
-                test.apps.kubectl("delete", "pod", pod)
+            add_to_service(test, *pods)
+            yield
         finally:
             test.apps.exec(client, "touch", stop_file)
-    expect(failures.result(), "", "the failed requests")
+            expect(failures.result(), "", "the failed requests")
     test.apps.kubectl("delete", "service", "served")
+
+
+def has_requests(test: Installation, pod: str) -> bool:
+    return "GET /steady" in test.apps.kubectl("logs", pod, "--container=server", "--since=3s")
+
+
+def add_to_service(test: Installation, *pods: str) -> None:
+    test.apps.kubectl("label", "pods", *pods, "app=served")
+    wait_for("a request at every pod", lambda: all(has_requests(test, pod) for pod in pods))
+
+
+def remove_from_service(test: Installation, *pods: str) -> None:
+    test.apps.kubectl("label", "pods", *pods, "app-")
+    wait_for("the requests to end", lambda: not any(has_requests(test, pod) for pod in pods))
+
+
+def deletion(test: Installation) -> None:
+    """A client of a Service loses no request while a pod of each example is deleted"""
+    remaining = test.create_pod("remaining", test.nodes[0])
+    deleted = [test.create_pod(f"deleted-{name}", test.nodes[1], test.example(name)) for name in POD_EXAMPLES]
+    with steady_client(test, remaining, *deleted):
+        for pod in deleted:
+            test.apps.kubectl("delete", "pod", pod)
 
 
 def supervisor(test: Installation) -> None:
