@@ -56,6 +56,7 @@ x-tracker: &tracker
     - --open
     - --trusted-proxies=172.31.84.2
     - --allowed-hosts=balancer,${FILESWARM_HOSTS:-localhost}
+  expose: ["8421"]
   environment:
     FILESWARM_JAVA_OPTS: -Xmx512m
     FILESWARM_MONGODB_URI: ${FILESWARM_MONGODB_URI:-mongodb://mongodb-one,mongodb-two,mongodb-three/fileswarm?replicaSet=rs0}
@@ -65,7 +66,7 @@ x-tracker: &tracker
   cpus: 1.0
   pids_limit: 512
   stop_grace_period: 15s
-  depends_on:
+  depends_on: &after-store
     store: { condition: service_completed_successfully }
 
 x-peer: &peer
@@ -108,6 +109,11 @@ services:
   tracker-two:
     <<: *tracker
     volumes: ["tracker-two:/data"]
+    depends_on:
+      <<: *after-store
+      # Without BuildKit, Compose builds independent services concurrently, and each would run Maven.
+      # With this order, all other images take that step from tracker-one's cache.
+      tracker-one: { condition: service_started }
 
   balancer:
     <<: *confined

@@ -31,7 +31,8 @@ VOLUME /data
 
 FROM base AS tracker
 COPY --from=build /out/full /opt/fileswarm
-EXPOSE 8420 8421
+# The management port, 8421, needs no token and stays on loopback unless --management-bind opens it.
+EXPOSE 8420
 HEALTHCHECK --interval=5s --timeout=4s --start-period=60s --retries=3 CMD ["/opt/fileswarm/health", "tracker"]
 ENTRYPOINT ["/opt/fileswarm/bin/fileswarm", "tracker"]
 CMD ["--bind", "0.0.0.0", "--data", "/data/tracker"]

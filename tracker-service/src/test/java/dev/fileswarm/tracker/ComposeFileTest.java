@@ -100,6 +100,23 @@ class ComposeFileTest {
                 .doesNotHaveDuplicates();
     }
 
+    /** Without BuildKit, Compose builds in dependency order, and concurrent builds share no step. */
+    @Test
+    void one_image_is_built_before_all_others_so_that_maven_runs_once() {
+        assertThat(SERVICES.keySet())
+                .filteredOn(name -> isBuilt(name) && !followsABuild(name))
+                .hasSize(1);
+    }
+
+    @Test
+    void the_management_port_is_exposed_only_where_it_is_reachable() {
+        assertThat(matches("\nEXPOSE (.+)", DOCKERFILE)).contains("8420").noneMatch(ports -> ports.contains("8421"));
+        for (String name : List.of("tracker-one", "tracker-two")) {
+            assertThat(list(SERVICES.get(name).get("command"))).anyMatch("--management-bind=0.0.0.0"::equals);
+            assertThat(SERVICES.get(name)).containsEntry("expose", List.of("8421"));
+        }
+    }
+
     @Test
     void the_balancer_asks_the_trackers_that_there_are() {
         Set<String> trackers = new TreeSet<>(SERVICES.keySet());
@@ -134,6 +151,15 @@ class ComposeFileTest {
             assertThat(text("docker/base-images")).contains("\nmake_" + image + "() {");
         for (String argument : map(map(override.get("x-build")).get("args")).keySet())
             assertThat(DOCKERFILE).contains("\nARG " + argument + "=");
+    }
+
+    private static boolean isBuilt(String service) {
+        return SERVICES.get(service).containsKey("build");
+    }
+
+    private static boolean followsABuild(String service) {
+        return map(SERVICES.get(service).getOrDefault("depends_on", Map.of())).keySet().stream()
+                .anyMatch(dependency -> isBuilt(dependency) || followsABuild(dependency));
     }
 
     private static List<String> matches(String pattern, String text) {
