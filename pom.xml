@@ -575,9 +575,11 @@
                 <test.long>true</test.long>
             </properties>
         </profile>
+        <!-- Runs the store's tests on a container. They are in the slow tier, so this selects both tiers. -->
         <profile>
             <id>mongodb</id>
             <properties>
+                <test.tags/>
                 <test.mongodb.image>mongo:8.0</test.mongodb.image>
             </properties>
         </profile>

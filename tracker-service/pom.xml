@@ -126,10 +126,10 @@
             <artifactId>commonmark</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- MongoDB's own image for the store's tests, under -Pmongodb. -->
+        <!-- A MongoDB container for the store's tests, under -Pmongodb. -->
         <dependency>
             <groupId>org.testcontainers</groupId>
-            <artifactId>testcontainers</artifactId>
+            <artifactId>testcontainers-mongodb</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>
@@ -177,6 +177,8 @@
                     <environmentVariables>
                         <!-- No second image for cleaning up: the run ends what it started. -->
                         <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+                        <!-- The start-up checks may pull a helper image, which fails without a registry. -->
+                        <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
                     </environmentVariables>
                 </configuration>
             </plugin>

@@ -1,59 +1,58 @@
 package dev.fileswarm.tracker;
 
-import java.util.List;
-import org.springframework.boot.logging.LogLevel;
-import org.springframework.boot.logging.LoggingSystem;
-import org.testcontainers.DockerClientFactory;
-import org.testcontainers.containers.GenericContainer;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
+import org.testcontainers.containers.output.ToStringConsumer;
+import org.testcontainers.mongodb.MongoDBContainer;
+import org.testcontainers.utility.DockerImageName;
 
 /**
- * The database server to repeat the store's tests on: one whose address the environment has, or a container of MongoDB's own
- * image that is started once for the whole test run ({@code -Pmongodb}).
- *
- * @param uri null for none
- * @param found in one line, where it is or why there is none
+ * The database server to repeat the store's tests on: the one that the environment names, or else the container of
+ * {@code -Pmongodb}, which is started once for the whole test run.
  */
-record GivenServer(String uri, String found) {
-    private static final int MONGODB_PORT = 27_017;
-
-    /** Asked for once: where no image can be had, that takes as long as the network takes to say so. */
-    private static final class Only {
-        static final GivenServer SERVER =
-                find(System.getenv(GivenStore.VARIABLE), System.getProperty("fileswarm.test.mongodb.image", ""));
-    }
+@FunctionalInterface
+interface GivenServer {
+    /**
+     * Returns the server's URI, or nothing if the run asks for no server.
+     *
+     * @throws IllegalStateException if the container could not start
+     */
+    Optional<String> uri();
 
     static GivenServer get() {
-        return Only.SERVER;
+        final class Shared {
+            static final GivenServer SERVER = find(
+                    System.getenv(GivenStore.VARIABLE),
+                    System.getProperty("fileswarm.test.mongodb.image", ""),
+                    MongoDBContainer::new);
+        }
+        return Shared.SERVER;
     }
 
-    private static GivenServer find(String variable, String image) {
-        if (variable != null && !variable.isBlank()) return new GivenServer(variable, "on the store of " + variable);
-        if (image.isBlank())
-            return new GivenServer(null, "no database server is given: " + GivenStore.VARIABLE + ", or -Pmongodb");
-        keepQuiet();
+    static GivenServer find(
+            @Nullable String uri, String image, Function<DockerImageName, MongoDBContainer> containers) {
+        if (uri != null && !uri.isBlank()) return () -> Optional.of(uri);
+        if (image.isBlank()) return Optional::empty;
+        ToStringConsumer output = new ToStringConsumer();
         try {
-            if (DockerClientFactory.instance().isDockerAvailable()) return start(image);
-            return new GivenServer(null, "there is no Docker to start " + image + " in");
-        } catch (RuntimeException e) { // of many kinds, some of them not public
-            return new GivenServer(
-                    null, image + " can be neither pulled nor started here: \"docker pull " + image + "\" says why");
+            DockerImageName name = DockerImageName.parse(image).asCompatibleSubstituteFor("mongo");
+            return start(containers.apply(name).withLogConsumer(output));
+        } catch (RuntimeException e) {
+            // Maven's summary shows only messages, and Testcontainers wraps the cause several times.
+            String message = "cannot start " + image + ": " + NestedExceptionUtils.getMostSpecificCause(e) + "\n"
+                    + output.toUtf8String();
+            return () -> {
+                throw new IllegalStateException(message, e);
+            };
         }
     }
 
-    /** What fails is told once, as the reason for what is left out, and not in pages. */
-    private static void keepQuiet() {
-        LoggingSystem logging = LoggingSystem.get(GivenServer.class.getClassLoader());
-        List.of("tc", "org.testcontainers", "com.github.dockerjava")
-                .forEach(logger -> logging.setLogLevel(logger, LogLevel.OFF));
-    }
-
-    @SuppressWarnings("resource") // ended with this process
-    private static GivenServer start(String image) {
-        GenericContainer<?> container = new GenericContainer<>(image).withExposedPorts(MONGODB_PORT);
+    private static GivenServer start(MongoDBContainer container) {
         container.addEnv("GLIBC_TUNABLES", "glibc.pthread.rseq=1"); // see docker-compose.yml
         container.start();
-        Runtime.getRuntime().addShutdownHook(new Thread(container::stop, "stop " + image));
-        String uri = "mongodb://" + container.getHost() + ":" + container.getMappedPort(MONGODB_PORT);
-        return new GivenServer(uri, "on " + image + " at " + uri);
+        Runtime.getRuntime().addShutdownHook(new Thread(container::stop, "stop MongoDB"));
+        return () -> Optional.of(container.getConnectionString());
     }
 }

@@ -13,7 +13,7 @@ public record GivenStore(String uri) implements AutoCloseable {
     public static final String VARIABLE = "FILESWARM_TEST_MONGODB_URI";
 
     public static GivenStore fresh() {
-        return new GivenStore(uri(GivenServer.get().uri(), "$1", "fileswarm-test-" + UUID.randomUUID()));
+        return new GivenStore(uri(GivenServer.get().uri().orElseThrow(), "$1", "fileswarm-test-" + UUID.randomUUID()));
     }
 
     /** Where its first server is. */

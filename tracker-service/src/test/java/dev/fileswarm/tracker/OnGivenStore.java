@@ -20,10 +20,11 @@ public @interface OnGivenStore {
     final class WhereThereIsOne implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            GivenServer server = GivenServer.get();
-            return server.uri() == null
-                    ? ConditionEvaluationResult.disabled(server.found())
-                    : ConditionEvaluationResult.enabled(server.found());
+            return GivenServer.get()
+                    .uri()
+                    .map(uri -> ConditionEvaluationResult.enabled("on the store of " + uri))
+                    .orElseGet(() -> ConditionEvaluationResult.disabled(
+                            "no database server is given: " + GivenStore.VARIABLE + ", or -Pmongodb"));
         }
     }
 }
