@@ -1,10 +1,12 @@
 package dev.fileswarm.tracker;
 
+import com.github.dockerjava.api.DockerClient;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.testcontainers.containers.output.ToStringConsumer;
+import org.testcontainers.images.PullPolicy;
 import org.testcontainers.mongodb.MongoDBContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -51,8 +53,22 @@ interface GivenServer {
 
     private static GivenServer start(MongoDBContainer container) {
         container.addEnv("GLIBC_TUNABLES", "glibc.pthread.rseq=1"); // see docker-compose.yml
+        container.withImagePullPolicy(image -> {
+            if (PullPolicy.defaultPolicy().shouldPull(image)) pull(container.getDockerClient(), image);
+            return false;
+        });
         container.start();
         Runtime.getRuntime().addShutdownHook(new Thread(container::stop, "stop MongoDB"));
         return () -> Optional.of(container.getConnectionString());
+    }
+
+    /** Testcontainers' own pull retries an unreachable registry for minutes, and then reports only a timeout. */
+    private static void pull(DockerClient docker, DockerImageName image) {
+        try {
+            docker.pullImageCmd(image.asCanonicalNameString()).start().awaitCompletion();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
     }
 }
