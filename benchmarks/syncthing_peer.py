@@ -3,6 +3,7 @@
 import contextlib
 import http.client
 import json
+import os
 import shutil
 import subprocess
 import time
@@ -109,6 +110,7 @@ class Syncthing:
                     awaited.pop()
             return not awaited
 
+        os.sync()
         start = time.monotonic()
         self.call(PUBLISHER, "POST", "db/scan?folder=f")
         wait_until(has_arrived, pause_seconds=0.002)
