@@ -5,7 +5,6 @@ import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.service.AgentEvent;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentService;
@@ -128,21 +127,12 @@ final class GetQueue {
     /** Standard output needs the given order, and {@code --give-up-after} needs one turn of its full length. */
     private Optional<GetResult> takeTurn(AgentService agent, FetchRequest request, boolean isRetry)
             throws IOException, AgentException, InterruptedException {
-        AgentListener printer = new AgentReporter(output);
-        AgentListener reporter = event -> {
-            if (!(isRetry && isAboutJoining(event))) printer.on(event);
-        };
+        AgentListener reporter = new AgentReporter(output);
         if (remaining.size() == 1
                 || destination.isStdout()
                 || (isRetry && request.options().idleTimeout().isPresent()))
             return Optional.of(transfer.run(agent, request, reporter));
         return new StallWatch(isRetry ? LATER_TURN : FIRST_TURN)
                 .run(request.fileName(), reporter, events -> transfer.run(agent, request, events));
-    }
-
-    /** A retry may join its own earlier turn, whose end the agent notices only after a moment. */
-    private static boolean isAboutJoining(AgentEvent event) {
-        return event instanceof AgentEvent.Note note
-                && note.text().endsWith(" is already being downloaded; waiting for it");
     }
 }

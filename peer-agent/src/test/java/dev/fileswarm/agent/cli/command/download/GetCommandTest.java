@@ -247,9 +247,7 @@ class GetCommandTest {
         offer("gone.bin", "gone");
 
         assertThat(get.get().status()).as(get.get().err()).isZero();
-        assertThat(get.get().err())
-                .contains("postponing gone.bin", "still waiting for gone.bin")
-                .doesNotContain("already being downloaded");
+        assertThat(get.get().err()).contains("postponing gone.bin", "still waiting for gone.bin");
         assertThat(saved()).containsExactly("a.csv", "b.csv", "gone.bin");
     }
 
