@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Warm commands whose agent stops while their client writes its first output. */
+/** Warm commands whose agent stops while their client writes their output. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 @Tag("slow")
@@ -71,21 +72,47 @@ class WarmMainTest {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("the agent has stopped; continuing");
     }
 
+    @Test
+    void a_wait_that_outlives_the_agent_reports_its_whole_timeout() {
+        homes.tracker().rollouts.play(Step.of("released", "web downloading"));
+        ByteArrayOutputStream out = pausingAt("downloading", () -> homes.stop(anna));
+
+        runWarm(anna, out, "push", file.toString(), "--wait", "--timeout", "5s", "--json");
+
+        assertThat(out.toString(StandardCharsets.UTF_8) + err.toString(StandardCharsets.UTF_8))
+                .contains("timed out after 0:05");
+    }
+
     private String runWarm(CommandLineRunner user, Runnable beforeOutput, String... arguments) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream() {
+        ByteArrayOutputStream out = pausingAt("", beforeOutput);
+        assertThat(runWarm(user, out, arguments))
+                .as(err.toString(StandardCharsets.UTF_8))
+                .hasValue(0);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Runs the action once, during the write that completes the text. */
+    private static ByteArrayOutputStream pausingAt(String text, Runnable action) {
+        return new ByteArrayOutputStream() {
+            private boolean hasPaused;
+
             @Override
             public synchronized void write(byte[] bytes, int offset, int length) {
-                if (size() == 0) beforeOutput.run();
                 super.write(bytes, offset, length);
+                if (hasPaused || !toString(StandardCharsets.UTF_8).contains(text)) return;
+                hasPaused = true;
+                action.run();
             }
         };
+    }
+
+    private OptionalInt runWarm(CommandLineRunner user, ByteArrayOutputStream out, String... arguments) {
         Surroundings surroundings = user.surroundings(out, err);
         Path socket = new Home(user.home(), null).commandSocket();
         OptionalInt status = OptionalInt.empty();
         // The agent declines while other tests fill the heap.
         while (status.isEmpty() && out.size() == 0)
             status = WarmMain.run(socket, Duration.ofMinutes(1), surroundings, List.of(arguments));
-        assertThat(status).as(err.toString(StandardCharsets.UTF_8)).hasValue(0);
-        return out.toString(StandardCharsets.UTF_8);
+        return status;
     }
 }

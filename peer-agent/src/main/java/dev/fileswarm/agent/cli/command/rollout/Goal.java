@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.service.Requirement;
 import dev.fileswarm.agent.service.WaitLimit;
-import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
@@ -37,11 +36,6 @@ public record Goal(
                 /* needsSource= */ true,
                 timeout,
                 OptionalLong.empty());
-    }
-
-    Goal after(Duration waited) {
-        return new Goal(
-                live, requirement, copies, endsIfSuperseded, needsSource, timeout.after(waited), pushStartNanos);
     }
 
     Goal needingSource() {

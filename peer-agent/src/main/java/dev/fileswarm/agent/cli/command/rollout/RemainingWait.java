@@ -8,7 +8,6 @@ import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -51,8 +50,7 @@ public final class RemainingWait extends Command {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Map<String, Object> fields = JsonMapper.shared().readValue(checkpoint.resultLine(), new TypeReference<>() {});
         fields.remove("type");
-        Goal goal = checkpoint.goal().after(Duration.ofNanos(System.nanoTime() - checkpoint.startNanos()));
-        fields.putAll(RolloutWatch.await(invocation(), checkpoint.id(), goal));
+        fields.putAll(RolloutWatch.resume(invocation(), checkpoint.id(), checkpoint.goal(), checkpoint.startNanos()));
         output().result(fields);
         return ExitStatus.OK;
     }

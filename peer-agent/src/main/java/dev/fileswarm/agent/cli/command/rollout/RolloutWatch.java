@@ -35,7 +35,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
     private final RolloutId id;
     private final Goal goal;
     private final RolloutDisplay display;
-    private final long startNanos = System.nanoTime();
+    private final long startNanos;
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
     /** The state that a terminal is redrawing. */
@@ -52,11 +52,12 @@ final class RolloutWatch implements RolloutsService.WatchListener {
         CommandFailure handle(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) throws InterruptedException;
     }
 
-    private RolloutWatch(Invocation invocation, RolloutId id, Goal goal) {
+    private RolloutWatch(Invocation invocation, RolloutId id, Goal goal, long startNanos) {
         this.invocation = invocation;
         this.output = invocation.output();
         this.id = id;
         this.goal = goal;
+        this.startNanos = startNanos;
         this.display = new RolloutDisplay(invocation);
     }
 
@@ -74,10 +75,19 @@ final class RolloutWatch implements RolloutsService.WatchListener {
     static Map<String, Object> await(Invocation invocation, RolloutId id, Goal goal, FailureHandler onFailure)
             throws IOException, AgentException, InterruptedException {
         if (!goal.waits()) return Map.of();
-        RolloutWatch watch = new RolloutWatch(invocation, id, goal);
-        WatchResult result = watch.untilInterrupted();
-        new RolloutFailures(invocation.output()).requireReached(result, id, goal, onFailure);
-        return watch.fields;
+        return new RolloutWatch(invocation, id, goal, System.nanoTime()).run(onFailure);
+    }
+
+    /** Continues a wait that began in the agent's process. */
+    static Map<String, Object> resume(Invocation invocation, RolloutId id, Goal goal, long startNanos)
+            throws IOException, AgentException, InterruptedException {
+        return new RolloutWatch(invocation, id, goal, startNanos)
+                .run(new RolloutFailures(invocation.output())::failedWithoutRollback);
+    }
+
+    private Map<String, Object> run(FailureHandler onFailure) throws IOException, AgentException, InterruptedException {
+        new RolloutFailures(output).requireReached(untilInterrupted(), id, goal, onFailure);
+        return fields;
     }
 
     private WatchResult untilInterrupted() throws IOException, AgentException, InterruptedException {
