@@ -11,7 +11,7 @@ WIDTH = 960
 LABEL_WIDTH = 440
 ROW_HEIGHT = 30
 # Room for a ratio beyond the longest bar on each side.
-MARGIN = 120
+MARGIN = 135
 FASTER, SLOWER = "#0969da", "#bc4c00"
 
 
