@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -252,10 +253,8 @@ public final class BackgroundAgent {
         }
         return ErrorLines.lastIn(lines)
                 .map(error -> notStarted(
-                        error.why() == null ? error.getMessage() : error.getMessage() + ": " + error.why(),
-                        error.whatToTry().isEmpty()
-                                ? "see " + log
-                                : error.whatToTry().text()))
+                        error.why() == null ? error.what() : error.what() + ": " + error.why(),
+                        Objects.requireNonNullElse(error.whatToTry(), "see " + log)))
                 .orElseGet(() -> notStarted(
                         lines.isEmpty() ? "it exited without an error message" : lines.getLast(), "see " + log));
     }

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.output;
 
-import dev.fileswarm.agent.cli.process.CommandFailure;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
@@ -23,15 +22,19 @@ public final class ErrorLines {
         if (whatToTry != null) err.println(screen.labelled(Style.COMMAND, TRY, whatToTry));
     }
 
+    /** An error as it was printed, which is without its code. */
+    public record Printed(
+            String what, @Nullable String why, @Nullable String whatToTry) {}
+
     /** The last error in a log. An error without a reason or advice is skipped, because it looks like a note. */
-    public static Optional<CommandFailure> lastIn(List<String> lines) {
+    public static Optional<Printed> lastIn(List<String> lines) {
         for (int i = lines.size() - 2; i >= 0; i--) {
             if (!lines.get(i).startsWith(WHAT)) continue;
             String why = after(WHY, lines, i + 1);
             String whatToTry = after(TRY, lines, why == null ? i + 1 : i + 2);
             if (why == null && whatToTry == null) continue;
             String what = lines.get(i).substring(WHAT.length());
-            return Optional.of(CommandFailure.failed("logged", what, why, whatToTry));
+            return Optional.of(new Printed(what, why, whatToTry));
         }
         return Optional.empty();
     }
