@@ -76,8 +76,12 @@ add_platform() {
 # add_runtime FOLDER
 add_runtime() {
     say "linking the Java runtime"
-    "$java_home/bin/jlink" -J-XX:TieredStopAtLevel=1 "@$root/packaging/jlink.args" ${jmods:+"--module-path=$jmods"} --output "$1/runtime" ||
+    if ! jlink_output=$("$java_home/bin/jlink" -J-XX:TieredStopAtLevel=1 "@$root/packaging/jlink.args" ${jmods:+"--module-path=$jmods"} --output "$1/runtime" 2>&1); then
+        printf '%s\n' "$jlink_output" >&2
         die "jlink failed. It needs a JDK that has jmods or can link from its run-time image, such as Eclipse Temurin."
+    fi
+    # The vector module is intended, and jlink has no option against its warning.
+    printf '%s\n' "$jlink_output" | sed '/^$/d; /Using incubator modules: jdk.incubator.vector$/d' >&2
     if [ -n "$jmods" ] && grep -q ld-musl "$1/runtime/bin/java"; then
         die "$jmods is for musl, and the packages need glibc. Give --java a JDK for glibc, or use the noarch package."
     fi
