@@ -15,8 +15,10 @@ import dev.fileswarm.agent.tracker.TrackerProblemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Files that are hashed and not told to the tracker yet, and what became of those before them. Used by one thread at a time. */
 final class OfferBatch {
@@ -92,8 +94,11 @@ final class OfferBatch {
         try {
             List<OfferResult> results =
                     offers.offer(waiting.stream().map(Hashed::entry).toList());
+            Set<OfferSync.Key> seen = new HashSet<>();
             for (int i = 0; i < results.size(); i++) {
-                tell(waiting.get(i), results.get(i).isRepeated(), false);
+                Hashed hashed = waiting.get(i);
+                boolean isDuplicate = !seen.add(OfferSync.Key.of(hashed.entry()));
+                tell(hashed, results.get(i).isRepeated() && (isDuplicate || wasOffered(hashed)), false);
             }
         } catch (TrackerException e) {
             if (Thread.currentThread().isInterrupted()) return; // whoever asked has gone, and all of it is taken back
@@ -108,6 +113,16 @@ final class OfferBatch {
             }
         }
         waiting.clear();
+    }
+
+    /** The tracker also reports a repeat if {@link OfferSync} has listed a new offer first, or if the request was retried. */
+    private boolean wasOffered(Hashed hashed) {
+        SharedEntry entry = hashed.entry();
+        OfferSync.Key key = OfferSync.Key.of(entry);
+        return hashed.former().filter(key::isOfferedBy).isPresent()
+                || sharedFiles.sharedAs(entry.content()).stream()
+                        .anyMatch(
+                                other -> key.isOfferedBy(other) && !other.path().equals(entry.path()));
     }
 
     /** Whoever asked has gone without hearing of these: only what was offered before is offered on, as it is now. */

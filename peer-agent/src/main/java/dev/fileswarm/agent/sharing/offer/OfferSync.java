@@ -35,7 +35,15 @@ public final class OfferSync {
     private final SharedFiles sharedFiles;
     private final Comparison comparison = new Comparison("offer", this::compare);
 
-    private record Key(ContentId content, String name) {}
+    record Key(ContentId content, String name) {
+        static Key of(SharedEntry entry) {
+            return new Key(entry.content(), entry.name());
+        }
+
+        boolean isOfferedBy(SharedEntry entry) {
+            return entry.isOffered() && equals(of(entry));
+        }
+    }
 
     public OfferSync(TrackerClient tracker, PeerName self, SharedFiles sharedFiles) {
         this.tracker = tracker;
@@ -73,8 +81,7 @@ public final class OfferSync {
     /** Takes an offer back, now or when the tracker is back, unless another shared file still stands for it. */
     void withdraw(SharedEntry entry) throws TrackerException {
         if (!entry.isOffered()) return;
-        boolean stillOffered = sharedFiles.sharedAs(entry.content()).stream()
-                .anyMatch(other -> other.isOffered() && other.name().equals(entry.name()));
+        boolean stillOffered = sharedFiles.sharedAs(entry.content()).stream().anyMatch(Key.of(entry)::isOfferedBy);
         if (stillOffered) return;
         try {
             tracker.withdraw(entry.content(), entry.name());
@@ -91,7 +98,7 @@ public final class OfferSync {
         Set<Key> wanted = new HashSet<>();
         for (SharedEntry entry : sharedFiles.list()) {
             if (!entry.isOffered() || !isTaken(entry.name())) continue;
-            Key key = new Key(entry.content(), entry.name());
+            Key key = Key.of(entry);
             if (wanted.add(key) && !listed.contains(key)) missing.add(entry);
         }
         int withdrawn = 0;

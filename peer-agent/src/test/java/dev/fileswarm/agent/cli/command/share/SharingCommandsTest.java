@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.peer.transfer.Await;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,26 @@ class SharingCommandsTest {
         var ran = annaOnTerminal().run("offer", file("my notes.txt", "notes"));
 
         assertThat(ran.out()).isEqualTo("offered my notes.txt  5 B\non other machines: fileswarm get 'my notes.txt'\n");
+    }
+
+    @Test
+    void a_first_offer_is_no_repeat_even_if_the_agents_sync_has_listed_it_first() throws IOException {
+        String path = file("first.txt", "first");
+        String id = anna.run("id", path).out().split(" ", 2)[0];
+        homes.tracker().addOffer("first.txt", "anna", ContentId.parse(id));
+
+        assertThat(anna.run("offer", path).out()).startsWith("offered first.txt");
+        assertThat(anna.run("offer", path).out()).startsWith("already-offered first.txt");
+    }
+
+    @Test
+    void the_same_name_and_content_are_a_repeat_from_any_path() throws IOException {
+        String path = file("a/copy.txt", "copy");
+
+        assertThat(anna.run("offer", path, folder.resolve("a").toString()).out())
+                .startsWith("offered copy.txt")
+                .contains("\nalready-offered copy.txt");
+        assertThat(anna.run("offer", file("b/copy.txt", "copy")).out()).startsWith("already-offered copy.txt");
     }
 
     @Test
