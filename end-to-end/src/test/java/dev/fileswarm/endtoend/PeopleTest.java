@@ -94,9 +94,15 @@ class PeopleTest {
         shell.await("^sent to 0 peers$");
         shell.await("not delivered to 1 machine");
         network.home("ben").run("unblock", "anna").expect(0);
-        assertThat(network.home("ben").run("inbox").expect(0).out())
-                .contains("anna to all: hello all of you")
-                .doesNotContain("hello again");
+
+        // Delivery is asynchronous, and keeps a sender's order: after this message, no earlier one can arrive.
+        shell.type("broadcast goodbye");
+        StringBuilder inbox = new StringBuilder();
+        await().atMost(Fileswarm.TIMEOUT).untilAsserted(() -> {
+            inbox.append(network.home("ben").run("inbox").expect(0).out());
+            assertThat(inbox).contains("anna to all: goodbye");
+        });
+        assertThat(inbox).contains("anna to all: hello all of you").doesNotContain("hello again");
     }
 
     @Test
