@@ -326,9 +326,11 @@ class PredecessorsTest {
         } finally {
             alma.run("limit", "--up", "off").expect(0);
         }
-        String news = "";
-        for (int tries = 0; !news.contains("ivo was given") && tries < 100; tries++)
-            news += alma.run("inbox", "--all").expect(0).out();
+        StringBuilder news = new StringBuilder(); // the command prints each notice once
+        await().atMost(Fileswarm.TIMEOUT).untilAsserted(() -> {
+            news.append(alma.run("inbox", "--all").expect(0).out());
+            assertThat(news).contains("ivo was given");
+        });
         assertThat(news).containsPattern("ivo was given .* of slowly.bin .*: the receiver stopped the download");
         ivo.run("get", "slowly.bin", "--into", into.toString()).expect(0);
         assertThat(Files.mismatch(big, into.resolve("slowly.bin"))).isEqualTo(-1);
