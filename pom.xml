@@ -32,45 +32,47 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
-        <spring-boot.version>4.1.1</spring-boot.version>
+        <spring-boot.version>4.2.1</spring-boot.version>
         <spring-modulith.version>2.1.1</spring-modulith.version>
-        <bucket4j.version>8.19.0</bucket4j.version>
-        <springdoc.version>3.1.1</springdoc.version>
+        <bucket4j.version>8.21.0</bucket4j.version>
+        <springdoc.version>3.3.1</springdoc.version>
+        <!-- The version that springdoc uses. -->
         <swagger-annotations.version>2.2.55</swagger-annotations.version>
         <mongo-java-server.version>1.47.0</mongo-java-server.version>
-        <bouncycastle.version>1.86</bouncycastle.version>
+        <bouncycastle.version>1.87</bouncycastle.version>
         <picocli.version>4.7.7</picocli.version>
-        <jline.version>4.4.8</jline.version>
+        <jline.version>4.7.0</jline.version>
         <okhttp.version>5.5.1</okhttp.version>
-        <javalin.version>7.2.3</javalin.version>
+        <javalin.version>7.3.0</javalin.version>
+        <!-- After a kill, 2.5.252 loses synced commits in a file whose space has been reused. CatalogueTest detects that. -->
         <h2-mvstore.version>2.4.240</h2-mvstore.version>
         <directory-watcher.version>0.19.1</directory-watcher.version>
         <commons-compress.version>1.28.0</commons-compress.version>
-        <zstd-jni.version>1.5.7-28</zstd-jni.version>
-        <aws-sdk.version>2.59.7</aws-sdk.version>
+        <zstd-jni.version>1.6.0-3</zstd-jni.version>
+        <aws-sdk.version>2.61.7</aws-sdk.version>
         <preact.version>10.26.4</preact.version>
         <htm.version>3.1.1</htm.version>
         <axe-core.version>4.11.1</axe-core.version>
         <qrcodegen.version>1.8.0</qrcodegen.version>
-        <junit.version>6.1.3</junit.version>
-        <archunit.version>1.5.0</archunit.version>
+        <archunit.version>1.5.1</archunit.version>
         <json-schema-validator.version>3.0.9</json-schema-validator.version>
-        <commonmark.version>0.29.0</commonmark.version>
+        <commonmark.version>0.33.0</commonmark.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
         <error-prone.version>2.53.0</error-prone.version>
         <nullaway.version>0.14.4</nullaway.version>
 
         <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
-        <maven-compiler-plugin.version>3.14.1</maven-compiler-plugin.version>
+        <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-        <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
-        <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
-        <maven-dependency-plugin.version>3.9.0</maven-dependency-plugin.version>
+        <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
+        <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
+        <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
-        <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
-        <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
-        <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
-        <license-maven-plugin.version>2.7.0</license-maven-plugin.version>
+        <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
+        <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
+        <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
+        <!-- Later versions of these two do not run on Maven 3.8. -->
+        <license-maven-plugin.version>2.7.1</license-maven-plugin.version>
         <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
 
         <!-- The tier to run, as a JUnit tag expression. The profiles slow, all and long change it. -->
@@ -91,14 +93,6 @@
 
     <dependencyManagement>
         <dependencies>
-            <!-- Before Spring Boot's list, whose JUnit lacks the executor that the tests' junit-platform.properties name. -->
-            <dependency>
-                <groupId>org.junit</groupId>
-                <artifactId>junit-bom</artifactId>
-                <version>${junit.version}</version>
-                <type>pom</type>
-                <scope>import</scope>
-            </dependency>
             <dependency>
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-dependencies</artifactId>

@@ -101,6 +101,8 @@ class Constraints implements GlobalOpenApiCustomizer {
             // springdoc shares one schema among path variables of the same type.
             if (parameter.getIn().equals("path"))
                 parameter.setSchema(AnnotationsUtils.clone(parameter.getSchema(), true));
+            // springdoc takes @Nullable literally, but a parameter can only be absent.
+            forbidNull(parameter.getSchema());
             constrain(owners, parameter.getName(), parameter.getSchema());
         }
     }
@@ -126,6 +128,13 @@ class Constraints implements GlobalOpenApiCustomizer {
     private static void anchorPattern(Schema<?> schema) {
         String pattern = schema.getPattern();
         if (pattern != null && !pattern.startsWith("^")) ValueSchemas.require(schema, pattern);
+    }
+
+    private static void forbidNull(Schema<?> schema) {
+        if (schema.getTypes() == null) return;
+        Set<String> types = new LinkedHashSet<>(schema.getTypes());
+        types.remove("null");
+        schema.setTypes(types);
     }
 
     private static void allowNull(Schema<?> schema) {

@@ -7,8 +7,10 @@ import com.mongodb.client.internal.Clusters;
 import com.mongodb.client.internal.MongoClientImpl;
 import com.mongodb.connection.SocketSettings;
 import com.mongodb.connection.SslSettings;
+import com.mongodb.internal.connection.Cluster;
 import com.mongodb.internal.connection.StreamFactory;
 import com.mongodb.internal.connection.StreamFactoryFactory;
+import com.mongodb.internal.thread.AsyncClientExecutor;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -16,6 +18,7 @@ import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.SocketAddress;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -41,12 +44,18 @@ final class InProcessTransport implements StreamFactoryFactory {
 
     static MongoClient newClient(SocketAddress store, MongoClientSettings settings, MongoDriverInformation driver) {
         InProcessTransport transport = new InProcessTransport(store);
-        return new MongoClientImpl(Clusters.createCluster(settings, driver, transport), settings, driver, transport);
+        Cluster cluster = Clusters.createCluster(settings, driver, transport, AsyncClientExecutor.NO_OP);
+        return new MongoClientImpl(cluster, driver, settings, transport, AsyncClientExecutor.NO_OP);
     }
 
     @Override
     public StreamFactory create(SocketSettings socket, SslSettings tls) {
         return label -> new InProcessStream(bootstrap.clone(), label);
+    }
+
+    @Override
+    public Executor getExecutor() {
+        return LOOP;
     }
 
     @Override
