@@ -5,6 +5,7 @@ dora publishes, finn subscribes and downloads, and gus is a writer and runs a ga
 
 import json
 import shlex
+from collections.abc import Mapping
 from pathlib import Path
 
 from release import Release, fetch, wait_until
@@ -96,12 +97,15 @@ def leave_unfinished_downloads(release: Release) -> None:
     patient = ["--background", "--transport", "tcp", "--give-up-after", "3600"]
     release.run("finn", "get", "manual.txt", "-o", "copy.txt", "--from", "dora", "--force", *patient)
     release.run("finn", "get", "dora/data", "--into", "in", "--exclude", "unwanted", *patient, umask=0o027)
+    await_first_chunk(release, "finn", "data")
 
+
+def await_first_chunk(release: Release, peer: str, download: str) -> None:
     def has_first_chunk() -> bool:
-        lines = map(json.loads, release.run("finn", "downloads", "--json").splitlines())
-        return any(line.get("name") == "data" and line["bytes"] >= CHUNK_BYTES for line in lines)
+        lines = map(json.loads, release.run(peer, "downloads", "--json").splitlines())
+        return any(line.get("name") == download and line["bytes"] >= CHUNK_BYTES for line in lines)
 
-    wait_until("the first chunk of dora/data", has_first_chunk)
+    wait_until(f"the first chunk of {download}", has_first_chunk)
 
 
 def use_agents(release: Release, url: str) -> None:
@@ -114,6 +118,16 @@ def use_agents(release: Release, url: str) -> None:
                 fetch(gateway_url + path)
             release.run("gus", "get", "dora/data", "--include", "first")
         leave_unfinished_downloads(release)
+
+
+def version_paths(versions: Mapping[str, tuple[int, ...]]) -> list[str]:
+    """The REST paths of these versions, by artifact, and of the artifacts' tags and rollouts."""
+    paths = []
+    for name, numbers in versions.items():
+        parts = ["sequence", "tags", "tags/latest", "versions", *(f"versions/{number}" for number in numbers)]
+        paths += [f"/artifacts/{name}/{part}" for part in parts]
+        paths += [f"/rollouts/{name}/latest{part}" for part in ("", "/subscribers", "/moves")]
+    return paths
 
 
 def rest_paths() -> list[str]:

@@ -14,7 +14,7 @@ import sys
 from contextlib import ExitStack
 from pathlib import Path
 
-from artifacts import write
+from artifacts import version_paths, write
 from release import Release, fetch, wait_until
 
 PEERS = ("pia", "quin", "ravi", "rita", "sam", "tess")
@@ -125,9 +125,5 @@ def back_up(release: Release, file: Path) -> None:
 
 def rest_reads() -> list[tuple[str, str]]:
     """Callers, and the paths that they read."""
-    paths = ["/peers/rita/successions"]
-    for name, numbers in VERSIONS.items():
-        parts = ["sequence", "tags", "tags/latest", "versions", *(f"versions/{number}" for number in numbers)]
-        paths += [f"/artifacts/{name}/{part}" for part in parts]
-        paths += [f"/rollouts/{name}/latest{part}" for part in ("", "/subscribers", "/moves")]
+    paths = ["/peers/rita/successions", *version_paths(VERSIONS)]
     return [*(("pia", path) for path in paths), *((peer, "/assignments") for peer in ("quin", "ravi", "sam"))]

@@ -23,6 +23,7 @@ from typing import Any
 import archives
 import artifacts
 import fleet
+import folders
 import models
 from bson import json_util  # type: ignore[import-not-found]
 from pymongo import MongoClient  # type: ignore[import-not-found]
@@ -129,6 +130,8 @@ def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list
         add(caller, "GET", path, without=("outdated",))
     for caller, path in models.rest_reads() if release.has_successions else []:
         add(caller, "GET", path, without=("outdated",))
+    for caller, path in folders.rest_reads() if release.has_startup_checks else []:
+        add(caller, "GET", path, without=("outdated",))
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
     volatile = ("leaseUntil", "tableVersion", "credential", "credentialExpiresAt")
     add("ann", "POST", "/peers/ann/heartbeat", {}, without=volatile)
@@ -214,6 +217,9 @@ def main() -> None:
     (output / "help.jsonl").write_text(release.run("ann", "help", "--json"))
     peers = ["ann", "bob"]
     with release.tracker() as url:
+        if release.has_startup_checks:
+            folders.use_agents(release, url)
+            peers += folders.PEERS
         if release.has_successions:
             models.use_agents(release, url)
             peers += models.PEERS

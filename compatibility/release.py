@@ -53,6 +53,8 @@ class Release:
         self.has_readers = "/api/v1/artifacts/{owner}/{name}/readers" in contract
         self.has_archives = "/api/v1/archives/" in contract  # and attachable folders
         self.has_successions = "/successions" in contract  # and patches, supervised servers and backups
+        commands = checkout / "docs/reference/commands.md"
+        self.has_startup_checks = commands.exists() and "--startup-check" in commands.read_text()
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("FILESWARM_")}
         java = {name: value for name, value in os.environ.items() if name.startswith("FILESWARM_JAVA_")}
         self.environment = inherited | java | {"FILESWARM_NO_BUILD": "1", "FILESWARM_NO_TRAIN": "1", "no_proxy": "*"}

@@ -33,7 +33,8 @@ public enum ReleasedTracker {
     SECOND("5dbcfcf4"),
     THIRD("0d969d30"),
     FOURTH("5ba8e579"),
-    FIFTH("0fa25e44");
+    FIFTH("0fa25e44"),
+    SIXTH("0f416fab");
 
     private final String commit;
 

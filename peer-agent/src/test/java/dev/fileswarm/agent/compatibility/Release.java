@@ -16,7 +16,8 @@ enum Release {
     SECOND("5dbcfcf4"),
     THIRD("0d969d30"),
     FOURTH("5ba8e579"),
-    FIFTH("0fa25e44");
+    FIFTH("0fa25e44"),
+    SIXTH("0f416fab");
 
     /** Each test restores hundreds of files, so the archives stay open. */
     private static final Map<Release, ZipFile> OPEN_PEERS = new ConcurrentHashMap<>();

@@ -1,0 +1,131 @@
+package dev.fileswarm.agent.compatibility;
+
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.peer.transfer.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+
+/** Today's agent continues in the folders that a release pushed, downloaded and subscribed to. See compatibility/folders.py. */
+@ParameterizedClass
+@Execution(ExecutionMode.CONCURRENT)
+@EnumSource(value = Release.class, from = "SIXTH")
+class ReleasedFoldersTest {
+    private static final int CHUNK_BYTES = 256 * 1024;
+
+    @TempDir
+    Path folder;
+
+    @Parameter
+    Release release;
+
+    private ReleasedCluster cluster;
+
+    @BeforeEach
+    void restore() throws Exception {
+        cluster = new ReleasedCluster(release, folder);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        cluster.stop();
+    }
+
+    @Test
+    void folders_pushed_in_place_are_not_read_again_and_make_no_version() {
+        cluster.startAgent("uma");
+
+        List<JsonNode> book = cluster.run("uma", "push", "book", "--exclude", "scratch");
+        List<JsonNode> diary = cluster.run("uma", "push", "private", "diary");
+
+        assertThat(fields(book, "result", "reference", "created", "bytesRead")).containsExactly("uma/book:v2 false 0");
+        assertThat(fields(diary, "result", "reference", "created", "bytesRead"))
+                .containsExactly("uma/diary:v1 false 0");
+    }
+
+    @Test
+    void a_whole_download_is_updated_and_keeps_an_added_file() throws IOException {
+        Path text = folder.resolve("vic/book/text");
+        Files.writeString(text.resolve("added"), "by vic");
+        cluster.startAgent("uma");
+
+        cluster.run("vic", "get", "uma/book", "--give-up-after", "30");
+
+        assertThat(text.toFile().list()).containsExactlyInAnyOrder("added", "chapter", "only-in-v2");
+        assertThat(text.resolve("chapter")).hasContent("text/chapter 2");
+    }
+
+    @Test
+    void an_edit_in_a_download_stops_the_update() throws IOException {
+        Path title = Files.writeString(folder.resolve("vic/book/title"), "by vic");
+        cluster.startAgent("uma");
+
+        var refused = cluster.commandLine("vic").run("get", "uma/book", "--give-up-after", "30");
+
+        assertThat(refused.status()).isNotZero();
+        assertThat(refused.err()).contains("title").doesNotContain("chapter");
+        assertThat(title).hasContent("by vic");
+        assertThat(folder.resolve("vic/book/text/chapter")).hasContent("text/chapter 1");
+    }
+
+    @Test
+    void a_partial_download_is_updated_and_then_completed() {
+        Path book = folder.resolve("wes/book");
+        cluster.startAgent("uma");
+
+        cluster.run("wes", "get", "uma/book", "--include", "images", "--give-up-after", "30");
+
+        assertThat(book.toFile().list()).containsExactly("images");
+        assertThat(book.resolve("images/list")).hasContent("images/list 2");
+
+        cluster.run("wes", "get", "uma/book", "--give-up-after", "30");
+
+        cluster.run("wes", "verify", "book", "uma/book:v2");
+    }
+
+    @Test
+    void a_download_in_two_parts_is_completed() {
+        cluster.startAgent("vic");
+
+        cluster.run("xena", "get", "uma/book:v1", "--give-up-after", "30");
+
+        cluster.run("xena", "verify", "book", "uma/book:v1");
+    }
+
+    @Test
+    void an_unfinished_download_of_an_earlier_version_fetches_only_what_is_missing() {
+        cluster.startAgent("vic");
+
+        cluster.startAgent("yuri");
+        cluster.awaitDownloads("yuri");
+
+        JsonNode download = cluster.run("yuri", "downloads").getFirst();
+        assertThat(download.requiredAt("/report/bytes").asInt()).isBetween(1, CHUNK_BYTES - 1);
+        cluster.run("yuri", "verify", "book", "uma/book:v1");
+    }
+
+    @Test
+    void a_stored_startup_check_runs_for_the_next_version() {
+        cluster.assign(release.responseTo("zoe", "/api/v1/assignments"));
+        cluster.startAgent("uma");
+
+        cluster.startAgent("zoe");
+
+        Await.until(() -> fields(cluster.run("zoe", "subscriptions"), "subscription", "state", "liveVersion")
+                .contains("live 2"));
+        assertThat(folder.resolve("zoe/srv/startup-checks")).content().endsWith("v2\n");
+    }
+}
