@@ -201,9 +201,9 @@ class MachineLifeTest {
         invite --group a/b          | 2 | invalid group
         invite --reusable-names     | 2 | more than one use
         invite --standing --uses 2  | 2 | no terms
-        members --ephemeral         | 2 | does not take --ephemeral
-        group gpu add web           | 2 | add or remove
-        ban                         | 2 | needs NAME
+        members --ephemeral         | 2 | unknown option --ephemeral
+        group gpu add web           | 2 | choices are add, remove
+        ban                         | 2 | missing argument NAME
         log --action dance          | 2 | join
         ban nobody                  | 3 | --force
         revoke 0123456789ab         | 3 | admin invitations

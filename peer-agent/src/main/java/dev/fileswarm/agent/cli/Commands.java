@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.command.TextArguments;
 import dev.fileswarm.agent.cli.command.account.DeregisterCommand;
 import dev.fileswarm.agent.cli.command.account.FingerprintCommand;
@@ -80,7 +81,7 @@ import picocli.CommandLine;
  * The list of commands. A command's name and aliases are those in its {@link CommandLine.Command} annotation.
  *
  * <p>Building a command's model is a large part of start-up time, so only the command that was asked for is built. All of them are
- * built for help and for an unknown command.
+ * built for help and for an unknown command, but their actions only if the help can show them.
  */
 @NullMarked
 final class Commands {
@@ -177,23 +178,27 @@ final class Commands {
         String word = GlobalOptions.commandWord(arguments);
         Class<? extends Command> named = word == null ? null : byName.get(word);
         if (named != null && named != HelpCommand.class) {
-            add(root, named, invocation);
+            add(root, instanceOf(named), invocation, /* withActions= */ true);
             return;
         }
+        boolean describesAll = arguments.isEmpty() || arguments.stream().anyMatch(one -> one.startsWith("--json"));
         byName.forEach((name, type) -> {
             boolean isAlias = !name.equals(declarationOf(type).name());
-            if (!isAlias) add(root, type, invocation);
+            if (!isAlias) add(root, instanceOf(type), invocation, describesAll || arguments.contains(name));
         });
         for (LauncherWord other : LauncherWord.available())
             root.addSubcommand(other.word(), other.commandLine(arguments));
     }
 
-    private static void add(CommandLine root, Class<? extends Command> type, Invocation invocation) {
-        Command command = instanceOf(type);
+    private static void add(CommandLine parent, Command command, Invocation invocation, boolean withActions) {
         command.attach(invocation);
         CommandLine line = new CommandLine(command);
         if (command instanceof TextArguments.TakesText) line.setStopAtPositional(true);
-        root.addSubcommand(line);
+        parent.addSubcommand(line);
+        if (withActions && command instanceof CommandGroup group) {
+            for (Command action : group.actions()) add(line, action, invocation, withActions);
+            group.configure(line.getCommandSpec());
+        }
     }
 
     private static CommandLine.Command declarationOf(Class<? extends Command> type) {

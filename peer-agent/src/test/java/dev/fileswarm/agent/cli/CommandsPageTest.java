@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.shell.OldWords;
@@ -33,7 +34,9 @@ class CommandsPageTest {
     }
 
     private Stream<CommandSpec> commands() {
-        return fileswarm.getSubcommands().values().stream().map(CommandLine::getCommandSpec);
+        return fileswarm.getSubcommands().values().stream()
+                .map(CommandLine::getCommandSpec)
+                .flatMap(CommandGroup::withActions);
     }
 
     private static Stream<OptionSpec> ownOptions(CommandSpec command) {
@@ -44,7 +47,7 @@ class CommandsPageTest {
     void every_command_and_every_argument_says_what_it_is_and_shows_examples() {
         commands().forEach(command -> {
             assertThat(command.usageMessage().description()).as(command.name()).isNotEmpty();
-            assertThat(String.join("\n", command.usageMessage().footer()))
+            assertThat(command.commandLine().getUsageMessage())
                     .as("help of \"%s\"", command.name())
                     .contains("Examples:\n  fileswarm ");
             Stream.concat(ownOptions(command).map(ArgSpec.class::cast), command.positionalParameters().stream())

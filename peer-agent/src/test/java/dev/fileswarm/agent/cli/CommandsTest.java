@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import java.nio.file.Path;
@@ -41,11 +42,15 @@ class CommandsTest {
                         .importPackagesOf(Commands.class)
                         .that(JavaClass.Predicates.assignableTo(Command.class))
                         .stream()
-                        .flatMap(type -> type.tryGetAnnotationOfType(CommandLine.Command.class).stream())
-                        .map(CommandLine.Command::name)
+                        .filter(type -> type.isAnnotatedWith(CommandLine.Command.class))
+                        .map(JavaClass::getName)
                         .toList();
+        List<String> listed = parser(Commands.ALL).getSubcommands().values().stream()
+                .flatMap(command -> CommandGroup.withActions(command.getCommandSpec()))
+                .map(command -> command.userObject().getClass().getName())
+                .toList();
 
-        assertThat(declared).contains("get").isSubsetOf(Commands.ALL.names());
+        assertThat(declared).anyMatch(name -> name.endsWith(".GetCommand")).isSubsetOf(listed);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Help, and the way from a mistaken command to the right one. */
 class HelpTest {
@@ -84,7 +86,7 @@ class HelpTest {
         assertThat(fileswarm.run("help", "push").out())
                 .containsSubsequence(
                         "\nOptions:", "--message", "\nRelease in stages:", "--canary", "\nSave bandwidth:", "--reuse");
-        for (CommandLine command : commands()) {
+        for (CommandLine command : commandsAndActions()) {
             String help = command.getUsageMessage();
             assertThat(help.split("\n\n"))
                     .as(command.getCommandName())
@@ -104,7 +106,7 @@ class HelpTest {
     @ValueSource(ints = {40, 80})
     void help_wraps_everything_but_commands(int columns) {
         fileswarm.onTerminal(columns);
-        for (CommandLine command : commands()) {
+        for (CommandLine command : commandsAndActions()) {
             assertThat(command.getUsageMessage().lines())
                     .as(command.getCommandName())
                     .allMatch(line -> line.length() <= columns || line.contains("fileswarm "));
@@ -135,6 +137,13 @@ class HelpTest {
 
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.err()).startsWith("fileswarm: unknown command").endsWith("  try: " + advice + "\n");
+    }
+
+    private List<CommandLine> commandsAndActions() {
+        return commands().stream()
+                .flatMap(command -> CommandGroup.withActions(command.getCommandSpec()))
+                .map(CommandSpec::commandLine)
+                .toList();
     }
 
     private List<CommandLine> commands() {

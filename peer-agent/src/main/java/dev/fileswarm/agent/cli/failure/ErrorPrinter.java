@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.cli.values.Synopsis;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class ErrorPrinter {
                         UnknownCommand.of(arguments.subList(arguments.indexOf(word), arguments.size()), surroundings));
             }
         }
-        Advice help = isRoot ? Advice.ofCommand("help") : Advice.ofCommand("help " + command.getCommandName());
+        Advice help = Advice.ofCommand(isRoot ? "help" : "help " + Synopsis.name(command.getCommandSpec()));
         return print(UsageFailures.of(exception, arguments, help, surroundings.errIsTerminal()));
     }
 

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.cli.values.Synopsis;
+import dev.fileswarm.agent.cli.values.ValueWords;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -97,13 +98,10 @@ final class UsageFailures {
         ArgSpec argument = wrong.getArgSpec();
         String label = label(argument);
         if ("".equals(wrong.getValue())) return empty(label, help);
-        if (argument.type().isEnum() && wrong.getValue() != null) {
-            List<String> values = Stream.of(argument.type().getEnumConstants())
-                    .map(value -> value.toString().toLowerCase(java.util.Locale.ROOT))
-                    .toList();
+        if (argument.completionCandidates() != null && wrong.getValue() != null) {
             return failure(
                     "invalid value \"" + wrong.getValue() + "\" for " + label,
-                    "the choices are " + String.join(", ", values),
+                    "the choices are " + String.join(", ", ValueWords.of(argument)),
                     help);
         }
         if (wrong.getCause() instanceof TypeConversionException unreadable) {

@@ -10,8 +10,13 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 public final class Synopsis {
     private Synopsis() {}
 
+    /** The words that name a command, such as {@code who} or {@code admin ban}. */
+    public static String name(CommandSpec command) {
+        return command.qualifiedName().substring("fileswarm ".length());
+    }
+
     public static String of(CommandSpec command) {
-        StringBuilder line = new StringBuilder("fileswarm " + command.name());
+        StringBuilder line = new StringBuilder(command.qualifiedName());
         if (command.options().stream().anyMatch(option -> !option.inherited() && !option.hidden()))
             line.append(" [options]");
         command.positionalParameters().stream()

@@ -1,10 +1,9 @@
 package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.share.Pruning;
-import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.OldVersion;
 import dev.fileswarm.agent.service.TrackerProblems;
@@ -18,41 +17,77 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Disables an artifact's writers and prunes its versions, without the owner. */
 final class ArtifactActions {
-    private final Operator operator;
-    private final Invocation invocation;
+    private ArtifactActions() {}
 
-    ArtifactActions(Operator operator, Invocation invocation) {
-        this.operator = operator;
-        this.invocation = invocation;
+    @CommandLine.Command(name = "writer", description = "Disable or enable an artifact's writer")
+    static final class Writer extends AdminAction {
+        enum Change {
+            DISABLE,
+            ENABLE
+        }
+
+        @Parameters(index = "0", paramLabel = "disable|enable", description = "The change.")
+        Change change = Change.DISABLE;
+
+        @Parameters(index = "1", paramLabel = "OWNER/NAME", description = "The artifact.")
+        String reference = "";
+
+        @Parameters(index = "2", paramLabel = "WRITER", description = "The writer's name.")
+        String name = "";
+
+        @Override
+        void runAs(Operator operator) throws IOException, AgentException {
+            PeerName writer = Names.parse(name);
+            boolean isDisabled = change == Change.DISABLE;
+            Reference artifact = parse(reference);
+            tracker(operator, "admin writer")
+                    .artifacts()
+                    .setWriterDisabled(Objects.requireNonNull(artifact.owner()), artifact.name(), writer, isDisabled);
+            output().done((isDisabled ? "disabled " : "enabled ") + writer + " as a writer of " + artifact);
+            if (isDisabled) output().note("the versions that it has pushed stay valid");
+            output().result(Map.of("artifact", artifact.toString(), "name", writer, "disabled", isDisabled));
+        }
     }
 
-    void setWriterDisabled(String reference, PeerName writer, boolean isDisabled) throws IOException, AgentException {
-        Reference artifact = parse(reference);
-        tracker("admin writer")
-                .artifacts()
-                .setWriterDisabled(Objects.requireNonNull(artifact.owner()), artifact.name(), writer, isDisabled);
-        Output output = invocation.output();
-        output.done((isDisabled ? "disabled " : "enabled ") + writer + " as a writer of " + artifact);
-        if (isDisabled) output.note("the versions that it has pushed stay valid");
-        output.result(Map.of("artifact", artifact.toString(), "name", writer, "disabled", isDisabled));
+    @CommandLine.Command(name = "prune", description = "Remove an artifact's old versions")
+    static final class Prune extends AdminAction {
+        @Parameters(paramLabel = "OWNER/NAME", description = "The artifact.")
+        String reference = "";
+
+        @Option(
+                names = "--keep",
+                paramLabel = "N",
+                required = true,
+                description = "Keep the N newest versions, and those that rm --keep spares.")
+        int keep;
+
+        @Option(names = "--dry-run", description = "List what would be removed, and remove nothing.")
+        boolean dryRun;
+
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Do not ask for confirmation on a terminal.")
+        boolean yes;
+
+        @Override
+        void runAs(Operator operator) throws IOException, AgentException, InterruptedException {
+            Reference artifact = parse(reference);
+            Pruning.requireValid(keep);
+            Pruning.Versions versions = new AtTracker(
+                    tracker(operator, "admin prune"), Objects.requireNonNull(artifact.owner()), artifact.name());
+            Pruning pruning = new Pruning(invocation(), artifact, keep, versions);
+            if (dryRun) pruning.preview();
+            else pruning.run(yes);
+        }
     }
 
-    void prune(String reference, PruneOptions options) throws IOException, AgentException, InterruptedException {
-        Reference artifact = parse(reference);
-        Integer keep = options.keep;
-        if (keep == null) throw Action.PRUNE.usage("admin prune needs --keep");
-        Pruning.requireValid(keep);
-        Pruning.Versions versions =
-                new AtTracker(tracker("admin prune"), Objects.requireNonNull(artifact.owner()), artifact.name());
-        Pruning pruning = new Pruning(invocation, artifact, keep, versions);
-        if (options.dryRun) pruning.preview();
-        else pruning.run(options.yes);
-    }
-
-    private TrackerClient tracker(String action) throws IOException, AgentException {
+    private static TrackerClient tracker(Operator operator, String action) throws IOException, AgentException {
         TrackerProblems.requireFeature(operator.tracker(), TrackerFeature.SUCCESSIONS, action);
         return operator.tracker();
     }

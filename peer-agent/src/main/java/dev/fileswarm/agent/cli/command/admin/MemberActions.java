@@ -2,8 +2,9 @@ package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.values.Labels;
+import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.tracker.Invitation;
 import dev.fileswarm.agent.tracker.Machine;
 import dev.fileswarm.agent.tracker.ProblemCode;
@@ -15,112 +16,165 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Groups, bans and removes members. */
 final class MemberActions {
     private static final int MAX_NAMES_SHOWN = 10;
 
-    private final Operator operator;
-    private final Output output;
+    private MemberActions() {}
 
-    MemberActions(Operator operator, Output output) {
-        this.operator = operator;
-        this.output = output;
-    }
-
-    /** Checks all names first, so that a typing error changes nothing. */
-    void setInGroup(List<PeerName> names, String group, boolean isInGroup) throws IOException {
-        List<PeerName> changed = new ArrayList<>();
-        for (PeerName name : names) {
-            if (operator.require(name).member().groups().contains(group) != isInGroup) changed.add(name);
+    @CommandLine.Command(name = "group", description = "Add machines to a group, or remove them")
+    static final class Group extends AdminAction {
+        enum Change {
+            ADD,
+            REMOVE
         }
-        for (PeerName name : names) {
-            operator.client().setInGroup(name, group, isInGroup);
-            if (changed.contains(name)) output.done(name + (isInGroup ? " is now in @" : " is no longer in @") + group);
-            else output.warn(name + (isInGroup ? " was already in @" : " was not in @") + group);
-        }
-        output.result(Map.of("group", group, "changed", changed));
-    }
 
-    void ban(PeerName name, boolean revoke, boolean force) throws IOException {
-        Optional<Machine.Details> details = operator.find(name);
-        if (details.isEmpty() && (!force || revoke)) {
-            throw CommandFailure.notFound(
-                    ProblemCode.UNKNOWN_PEER,
-                    "no machine is named " + name,
-                    Advice.of("check the name, or ban it anyway: ").command("admin ban " + name + " --force"));
-        }
-        Invitation invitation = details.isEmpty() ? null : invitationOf(details.get(), revoke);
-        operator.client().setBanned(name, true);
-        output.done("banned " + name);
-        List<String> writes = details.map(Machine.Details::writes).orElse(List.of());
-        if (!writes.isEmpty())
-            output.warn("its key is still a writer of " + abbreviated(writes) + "; ask the owner to remove it");
-        reportWaysBack(name, invitation);
-    }
+        @Parameters(index = "0", paramLabel = "add|remove", description = "The change.")
+        Change change = Change.ADD;
 
-    void unban(PeerName name) throws IOException {
-        boolean wasBanned = operator.client().bannedNames().contains(name);
-        if (wasBanned) operator.client().setBanned(name, false);
-        else operator.require(name);
-        output.done(wasBanned ? "lifted the ban of " + name : name + " was not banned");
-        output.result(Map.of("name", name, "wasBanned", wasBanned));
-    }
+        @Parameters(index = "1", paramLabel = "GROUP", description = "The group's name.")
+        String label = "";
 
-    void remove(PeerName name, boolean revoke, boolean force) throws IOException {
-        Machine.Details details = operator.require(name);
-        if (!details.owns().isEmpty() && !force) {
-            throw CommandFailure.notAllowed(
-                    "owns-artifacts",
-                    name + " owns " + abbreviated(details.owns()),
-                    "removing a machine deletes its artifacts",
-                    Advice.of("lock it out and keep them: ")
-                            .command("admin ban " + name)
-                            .and(
-                                    "; restore it from its saved key (join with --key FILE); give it a new key (admin invite --replace); or add --force"));
-        }
-        Invitation invitation = invitationOf(details, revoke);
-        operator.tracker().deregister(name);
-        output.done("removed " + name + (details.member().banned() ? "; its name and key stay banned" : ""));
-        reportWaysBack(name, invitation);
-    }
+        @Parameters(index = "2..*", arity = "1..*", paramLabel = "NAME", description = "The machines' names.")
+        List<String> machines = new ArrayList<>();
 
-    /** Revoking comes before the ban or removal, so that the machine cannot join again in between. */
-    private @Nullable Invitation invitationOf(Machine.Details details, boolean revoke) throws IOException {
-        Invitation invitation = details.invitation();
-        if (invitation == null || !revoke) return invitation;
-        Invitation revoked = operator.client().revoke(invitation.id());
-        output.done("revoked invitation " + revoked.id());
-        if (revoked.standing())
-            output.note(Advice.of("that was the tracker's own join link; for a new one, run: ")
-                    .command("admin invite --standing"));
-        return revoked;
-    }
-
-    private void reportWaysBack(PeerName name, @Nullable Invitation invitation) throws IOException {
-        boolean canRejoin = operator.tracker().info().open();
-        if (canRejoin) output.warn("this tracker is open, so the machine can join again without an invitation");
-        List<String> others = List.of();
-        if (invitation != null) {
-            others = operator.client().members(Map.of("invitation", invitation.id(), "vanished", true)).stream()
-                    .map(Machine::name)
-                    .filter(other -> !other.equalsIgnoreCase(name.value()))
-                    .toList();
-            if (invitation.isUsable()) {
-                canRejoin = true;
-                output.warn(Advice.of(
-                                "its invitation is still usable, so a machine that has the link can join again; --revoke prevents that, as does: ")
-                        .command("admin revoke " + invitation.id()));
+        /** Checks all names first, so that a typing error changes nothing. */
+        @Override
+        void runAs(Operator operator) throws IOException {
+            List<PeerName> names =
+                    machines.stream().map(Names::parse).distinct().toList();
+            String group = Labels.group(label);
+            boolean isInGroup = change == Change.ADD;
+            List<PeerName> changed = new ArrayList<>();
+            for (PeerName name : names) {
+                if (operator.require(name).member().groups().contains(group) != isInGroup) changed.add(name);
             }
-            if (!others.isEmpty())
-                output.note("also joined by invitation " + invitation.id() + ": " + abbreviated(others));
+            for (PeerName name : names) {
+                operator.client().setInGroup(name, group, isInGroup);
+                if (changed.contains(name))
+                    output().done(name + (isInGroup ? " is now in @" : " is no longer in @") + group);
+                else output().warn(name + (isInGroup ? " was already in @" : " was not in @") + group);
+            }
+            output().result(Map.of("group", group, "changed", changed));
         }
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("name", name);
-        fields.put("canRejoin", canRejoin);
-        fields.put("invitation", invitation == null ? null : invitation.id());
-        fields.put("alsoJoined", others);
-        output.result(fields);
+    }
+
+    @CommandLine.Command(name = "ban", description = "Lock a machine out, and keep its artifacts")
+    static final class Ban extends Expulsion {
+        @Option(names = "--force", description = "Ban a name that is not registered.")
+        boolean force;
+
+        @Override
+        void runAs(Operator operator) throws IOException {
+            PeerName name = Names.parse(machine);
+            Optional<Machine.Details> details = operator.find(name);
+            if (details.isEmpty() && (!force || revoke)) {
+                throw CommandFailure.notFound(
+                        ProblemCode.UNKNOWN_PEER,
+                        "no machine is named " + name,
+                        Advice.of("check the name, or ban it anyway: ").command("admin ban " + name + " --force"));
+            }
+            Invitation invitation = details.isEmpty() ? null : invitationOf(operator, details.get());
+            operator.client().setBanned(name, true);
+            output().done("banned " + name);
+            List<String> writes = details.map(Machine.Details::writes).orElse(List.of());
+            if (!writes.isEmpty())
+                output().warn("its key is still a writer of " + abbreviated(writes) + "; ask the owner to remove it");
+            reportWaysBack(operator, name, invitation);
+        }
+    }
+
+    @CommandLine.Command(name = "unban", description = "Lift a ban")
+    static final class Unban extends AdminAction {
+        @Parameters(paramLabel = "NAME", description = "The machine's name.")
+        String machine = "";
+
+        @Override
+        void runAs(Operator operator) throws IOException {
+            PeerName name = Names.parse(machine);
+            boolean wasBanned = operator.client().bannedNames().contains(name);
+            if (wasBanned) operator.client().setBanned(name, false);
+            else operator.require(name);
+            output().done(wasBanned ? "lifted the ban of " + name : name + " was not banned");
+            output().result(Map.of("name", name, "wasBanned", wasBanned));
+        }
+    }
+
+    @CommandLine.Command(name = "remove", description = "Remove a machine from the cluster")
+    static final class Remove extends Expulsion {
+        @Option(names = "--force", description = "Remove an owner with its artifacts.")
+        boolean force;
+
+        @Override
+        void runAs(Operator operator) throws IOException {
+            PeerName name = Names.parse(machine);
+            Machine.Details details = operator.require(name);
+            if (!details.owns().isEmpty() && !force) {
+                throw CommandFailure.notAllowed(
+                        "owns-artifacts",
+                        name + " owns " + abbreviated(details.owns()),
+                        "removing a machine deletes its artifacts",
+                        Advice.of("lock it out and keep them: ")
+                                .command("admin ban " + name)
+                                .and(
+                                        "; restore it from its saved key (join with --key FILE); give it a new key (admin invite --replace); or add --force"));
+            }
+            Invitation invitation = invitationOf(operator, details);
+            operator.tracker().deregister(name);
+            output().done("removed " + name + (details.member().banned() ? "; its name and key stay banned" : ""));
+            reportWaysBack(operator, name, invitation);
+        }
+    }
+
+    private abstract static class Expulsion extends AdminAction {
+        @Parameters(paramLabel = "NAME", description = "The machine's name.")
+        String machine = "";
+
+        @Option(names = "--revoke", description = "Also revoke the machine's invitation.")
+        boolean revoke;
+
+        /** Revoking comes before the ban or removal, so that the machine cannot join again in between. */
+        @Nullable
+        Invitation invitationOf(Operator operator, Machine.Details details) throws IOException {
+            Invitation invitation = details.invitation();
+            if (invitation == null || !revoke) return invitation;
+            Invitation revoked = operator.client().revoke(invitation.id());
+            output().done("revoked invitation " + revoked.id());
+            if (revoked.standing())
+                output().note(Advice.of("that was the tracker's own join link; for a new one, run: ")
+                        .command("admin invite --standing"));
+            return revoked;
+        }
+
+        void reportWaysBack(Operator operator, PeerName name, @Nullable Invitation invitation) throws IOException {
+            boolean canRejoin = operator.tracker().info().open();
+            if (canRejoin) output().warn("this tracker is open, so the machine can join again without an invitation");
+            List<String> others = List.of();
+            if (invitation != null) {
+                others = operator.client().members(Map.of("invitation", invitation.id(), "vanished", true)).stream()
+                        .map(Machine::name)
+                        .filter(other -> !other.equalsIgnoreCase(name.value()))
+                        .toList();
+                if (invitation.isUsable()) {
+                    canRejoin = true;
+                    output().warn(Advice.of(
+                                    "its invitation is still usable, so a machine that has the link can join again; --revoke prevents that, as does: ")
+                            .command("admin revoke " + invitation.id()));
+                }
+                if (!others.isEmpty())
+                    output().note("also joined by invitation " + invitation.id() + ": " + abbreviated(others));
+            }
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            fields.put("name", name);
+            fields.put("canRejoin", canRejoin);
+            fields.put("invitation", invitation == null ? null : invitation.id());
+            fields.put("alsoJoined", others);
+            output().result(fields);
+        }
     }
 
     private static String abbreviated(List<String> names) {

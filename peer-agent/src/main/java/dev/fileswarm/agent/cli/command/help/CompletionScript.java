@@ -8,18 +8,23 @@ import picocli.CommandLine;
 
 /** Writes what bash and zsh need to complete command lines. */
 final class CompletionScript {
+    /** Joins the words that are not options in {@code typed}. Bash makes three words of {@code --site=paris}. */
+    private static final String READ_WORD = """
+            if [[ -n $skip ]]; then [[ $word == "=" ]] || skip=; continue; fi
+            case $word in
+                @VALUE_OPTIONS@) skip=1 ;;
+                -*) ;;
+                *) typed+=${typed:+/}$word
+                    case $typed in "$word"|@ACTIONS@) command=$typed ;; esac ;;
+            esac""";
+
     private static final String BASH = """
             # bash completion for fileswarm
             _fileswarm() {
-                local cur=${COMP_WORDS[COMP_CWORD]} prev=${COMP_WORDS[COMP_CWORD-1]} word command= skip= i
+                local cur=${COMP_WORDS[COMP_CWORD]} prev=${COMP_WORDS[COMP_CWORD-1]} word typed= command= skip= i
                 for ((i = 1; i < COMP_CWORD; i++)); do
                     word=${COMP_WORDS[i]}
-                    if [ -n "$skip" ]; then skip=; continue; fi
-                    case $word in
-                        --home|--as|--tracker) skip=1 ;;
-                        -*) ;;
-                        *) command=$word; break ;;
-                    esac
+            @READ_WORD@
                 done
                 case $prev in
                     @FOLDER_OPTIONS@) COMPREPLY=($(compgen -d -- "$cur")); return ;;
@@ -30,7 +35,7 @@ final class CompletionScript {
                     COMPREPLY=($(compgen -W "@COMMANDS@ @GLOBALS@" -- "$cur"))
                     return
                 fi
-                if [ "$command" = help ]; then
+                if [ "$typed" = help ]; then
                     COMPREPLY=($(compgen -W "@COMMANDS@ @TOPICS@" -- "$cur"))
                     return
                 fi
@@ -40,7 +45,7 @@ final class CompletionScript {
                     esac
                     return
                 fi
-                [ "$prev" != "$command" ] || case $command in
+                case $typed in
             @FIRST_WORDS@
                 esac
                 case $command in
@@ -55,18 +60,13 @@ final class CompletionScript {
             # zsh completion for fileswarm
             _fileswarm() {
                 local -a commands
-                local word command= skip= i prev=$words[CURRENT-1]
+                local word typed= command= skip= i prev=$words[CURRENT-1]
                 commands=(
             @DESCRIBED@
                 )
                 for ((i = 2; i < CURRENT; i++)); do
                     word=$words[i]
-                    if [[ -n $skip ]]; then skip=; continue; fi
-                    case $word in
-                        --home|--as|--tracker) skip=1 ;;
-                        -*) ;;
-                        *) command=$word; break ;;
-                    esac
+            @READ_WORD@
                 done
                 case $prev in
                     @FOLDER_OPTIONS@) _files -/; return ;;
@@ -77,7 +77,7 @@ final class CompletionScript {
                     compadd -- @GLOBALS@
                     return
                 fi
-                if [[ -z $command || $command == help ]]; then
+                if [[ -z $command || $typed == help ]]; then
                     _describe command commands
                     [[ -z $command ]] || compadd -- @TOPICS@
                     return
@@ -88,7 +88,7 @@ final class CompletionScript {
                     esac
                     return
                 fi
-                [[ $prev != $command ]] || case $command in
+                case $typed in
             @FIRST_WORDS@
                 esac
                 case $command in
@@ -116,7 +116,10 @@ final class CompletionScript {
 
     /** @param choose how this shell is told of words to choose from */
     private static String fill(String template, CompletionWords words, UnaryOperator<String> choose) {
-        return template.replace("@COMMANDS@", String.join(" ", words.commands()))
+        return template.replace("@READ_WORD@\n", READ_WORD.indent(8))
+                .replace("@VALUE_OPTIONS@", String.join("|", words.optionsWith(_ -> true)))
+                .replace("@ACTIONS@", String.join("|", words.actions()))
+                .replace("@COMMANDS@", String.join(" ", words.commands()))
                 .replace("@TOPICS@", String.join(" ", words.topics()))
                 .replace("@DESCRIBED@", described(words))
                 .replace("@GLOBALS@", String.join(" ", words.globalOptions()))

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.values.ValueWords;
 import java.util.Collection;
 import java.util.Map;
@@ -16,16 +17,26 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** What may stand where in a command line, as the commands say of themselves; all of it sorted. */
 final class CompletionWords {
+    /** Includes the actions, with names such as {@code admin/ban}. */
     private final Map<String, CommandSpec> commands = new TreeMap<>();
+
     private final CommandSpec top;
 
     CompletionWords(CommandLine commandLine) {
         this.top = commandLine.getCommandSpec();
-        commandLine.getSubcommands().forEach((name, command) -> commands.put(name, command.getCommandSpec()));
+        commandLine.getSubcommands().forEach((name, command) -> {
+            commands.put(name, command.getCommandSpec());
+            command.getSubcommands()
+                    .forEach((word, action) -> commands.put(name + "/" + word, action.getCommandSpec()));
+        });
     }
 
     Collection<String> commands() {
-        return commands.keySet();
+        return new TreeSet<>(top.subcommands().keySet());
+    }
+
+    Collection<String> actions() {
+        return commands.keySet().stream().filter(name -> name.contains("/")).toList();
     }
 
     Collection<String> topics() {
@@ -38,14 +49,14 @@ final class CompletionWords {
 
     /** Options that may stand before the command. */
     Collection<String> globalOptions() {
-        return names(top);
+        return names(top.options());
     }
 
     Map<String, Collection<String>> optionsByCommand() {
         Map<String, Collection<String>> options = new TreeMap<>();
         commands.forEach((name, command) -> {
             Optional<LauncherWord> other = LauncherWord.of(name);
-            options.put(name, other.isPresent() ? other.get().options() : names(command));
+            options.put(name, other.isPresent() ? other.get().options() : names(CommandGroup.options(command)));
         });
         return options;
     }
@@ -76,7 +87,7 @@ final class CompletionWords {
                 .filter(parameter -> parameter.index().contains(0))
                 .map(ValueWords::of)
                 .filter(first -> !first.isEmpty())
-                .forEach(first -> words.put(name, first)));
+                .forEach(first -> words.put(command.subcommands().isEmpty() ? name : name + "|help/" + name, first)));
         return words;
     }
 
@@ -89,18 +100,25 @@ final class CompletionWords {
                 .toList();
     }
 
-    private Set<String> optionsWith(Predicate<OptionSpec> isMeant) {
+    Set<String> optionsWith(Predicate<OptionSpec> isMeant) {
         return valued().filter(isMeant).map(OptionSpec::longestName).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Leaves out a name that is a flag in another command, as {@code --wait} is. */
     private Stream<OptionSpec> valued() {
         return commands.values().stream()
                 .flatMap(command -> command.options().stream())
-                .filter(option -> !option.hidden() && option.arity().min() > 0);
+                .filter(option -> !option.hidden())
+                .collect(Collectors.groupingBy(OptionSpec::longestName))
+                .values()
+                .stream()
+                .filter(namesakes ->
+                        namesakes.stream().allMatch(option -> option.arity().min() > 0))
+                .flatMap(Collection::stream);
     }
 
-    private static Collection<String> names(CommandSpec command) {
-        return command.options().stream()
+    private static Collection<String> names(Collection<OptionSpec> options) {
+        return options.stream()
                 .filter(option -> !option.hidden())
                 .map(OptionSpec::longestName)
                 .collect(Collectors.toCollection(TreeSet::new));

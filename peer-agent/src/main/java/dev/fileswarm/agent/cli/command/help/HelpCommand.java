@@ -1,8 +1,12 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.failure.UnknownCommand;
 import dev.fileswarm.agent.cli.output.Screen;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import java.io.PrintStream;
 import java.util.Objects;
@@ -19,11 +23,15 @@ import picocli.CommandLine.Spec;
 @CommandLine.Command(
         name = "help",
         description = "List the commands, or describe one",
-        footer = {"", "Examples:", "  fileswarm help --all", "  fileswarm help rollouts", "  fileswarm help list"})
+        footer = {"", "Examples:", "  fileswarm help --all", "  fileswarm help rollouts", "  fileswarm help admin ban"})
 public final class HelpCommand extends Command {
     @Parameters(index = "0", arity = "0..1", paramLabel = "COMMAND", description = "Command or topic to describe.")
     @Nullable
     String name;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "One of the command's actions.")
+    @Nullable
+    String action;
 
     @Option(
             names = {"-a", "--all"},
@@ -42,6 +50,12 @@ public final class HelpCommand extends Command {
                 ? program
                 : program.getSubcommands().get(name);
         if (shown == null) throw UnknownCommand.ofHelpTopic(Objects.requireNonNull(name), surroundings());
+        if (action != null)
+            shown = CommandGroup.action(shown.getCommandSpec(), action)
+                    .filter(_ -> topic.isEmpty())
+                    .orElseThrow(() -> CommandFailure.usage(
+                            Printable.of(name + " has no action \"" + action + "\""), Advice.ofCommand("help " + name)))
+                    .commandLine();
         Overview overview = new Overview(program.getCommandSpec(), Screen.ofOut(surroundings()));
         PrintStream out = surroundings().out();
         if (output().isJson() && topic.isPresent())

@@ -1,13 +1,14 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.output.JsonLine;
+import dev.fileswarm.agent.cli.values.Synopsis;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +22,7 @@ public final class HelpJson {
 
     /** Prints one command, or, of the whole command line, all that there are. */
     public static void print(CommandLine shown, PrintStream out) {
-        if (shown.getParent() != null) print(List.of(shown.getCommandSpec()), shown.getParent(), out);
+        if (shown.getParent() != null) print(List.of(shown.getCommandSpec()), shown, out);
         else
             print(
                     shown.getSubcommands().values().stream()
@@ -32,11 +33,11 @@ public final class HelpJson {
                     out);
     }
 
-    static void print(List<CommandSpec> commands, CommandLine root, PrintStream out) {
+    static void print(List<CommandSpec> commands, CommandLine shown, PrintStream out) {
         for (CommandSpec command : commands) out.println(JsonLine.of("command", fields(command)));
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("count", commands.size());
-        result.put("options", options(root.getCommandSpec()));
+        result.put("options", options(shown.getCommandSpec().root().options()));
         out.println(JsonLine.of("result", result));
     }
 
@@ -44,25 +45,32 @@ public final class HelpJson {
         List<Map<String, Object>> arguments = new ArrayList<>();
         command.positionalParameters().forEach(argument -> arguments.add(argument(argument)));
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", command.name());
-        fields.put("about", text(command.usageMessage().description()));
+        fields.put("name", Synopsis.name(command));
+        fields.put("about", HelpPage.plain(command.usageMessage().description()));
         fields.put("arguments", arguments);
-        fields.put("options", options(command));
+        fields.put("options", options(CommandGroup.options(command)));
         fields.put("examples", examples(command));
+        if (!command.subcommands().isEmpty())
+            fields.put(
+                    "actions",
+                    CommandGroup.withActions(command)
+                            .skip(1)
+                            .map(HelpJson::fields)
+                            .toList());
         return fields;
     }
 
     private static Map<String, Object> argument(ArgSpec argument) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("value", argument.paramLabel());
-        fields.put("about", text(argument.description()));
+        fields.put("about", HelpPage.plain(argument.description()));
         fields.put("required", argument.arity().min() > 0);
         fields.put("several", argument.arity().max() > 1);
         return fields;
     }
 
-    private static List<Map<String, Object>> options(CommandSpec command) {
-        return command.options().stream()
+    private static List<Map<String, Object>> options(Collection<OptionSpec> options) {
+        return options.stream()
                 .filter(option -> !option.hidden() && !option.inherited())
                 .map(HelpJson::option)
                 .toList();
@@ -72,22 +80,14 @@ public final class HelpJson {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("names", List.of(option.names()));
         fields.put("value", option.arity().max() == 0 ? null : option.paramLabel());
-        fields.put("about", text(option.description()));
+        fields.put("about", HelpPage.plain(option.description()));
         return fields;
     }
 
     private static List<String> examples(CommandSpec command) {
-        return lines(command.usageMessage().footer())
+        return HelpText.examples(command).stream()
                 .filter(line -> line.startsWith(EXAMPLE))
                 .map(String::strip)
                 .toList();
-    }
-
-    private static String text(String[] lines) {
-        return String.join(" ", lines(lines).toList());
-    }
-
-    private static Stream<String> lines(String[] formats) {
-        return Arrays.stream(formats).map(HelpPage::plain);
     }
 }

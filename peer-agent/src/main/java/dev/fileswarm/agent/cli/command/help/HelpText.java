@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.help;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.output.Screen;
 import dev.fileswarm.agent.cli.values.Synopsis;
@@ -48,24 +49,46 @@ public final class HelpText {
     }
 
     private String render() {
-        List<String> footer =
-                Stream.of(command.usageMessage().footer()).map(HelpPage::plain).toList();
-        int examplesAt = footer.contains(EXAMPLES) ? footer.indexOf(EXAMPLES) : footer.size();
         for (String line : command.usageMessage().description()) page.paragraph(HelpPage.plain(line));
         page.blank();
         page.field("Usage", Synopsis.of(command));
         if (command.aliases().length > 0) page.field("Alias", String.join(", ", command.aliases()));
-        addProse(footer.subList(0, examplesAt).reversed().stream()
+        addProse(footer(command).takeWhile(line -> !line.equals(EXAMPLES)).toList().reversed().stream()
                 .dropWhile(String::isEmpty)
                 .toList()
                 .reversed());
-        addArguments();
+        if (command.subcommands().isEmpty()) addArguments();
+        else addActions();
         addOptions();
-        if (examplesAt < footer.size()) {
-            page.heading("Examples");
-            addProse(footer.subList(examplesAt + 1, footer.size()));
-        }
+        page.heading("Examples");
+        addProse(examples(command));
         return page.toString();
+    }
+
+    static List<String> examples(CommandSpec command) {
+        if (command.parent().userObject() instanceof CommandGroup)
+            return examples(command.parent()).stream()
+                    .filter(line -> (line + " ").contains(" " + Synopsis.name(command) + " "))
+                    .toList();
+        return footer(command).dropWhile(line -> !line.equals(EXAMPLES)).skip(1).toList();
+    }
+
+    private static Stream<String> footer(CommandSpec command) {
+        return Stream.of(command.usageMessage().footer()).map(HelpPage::plain);
+    }
+
+    private void addActions() {
+        SequencedMap<String, String> actions = new LinkedHashMap<>();
+        CommandGroup.withActions(command)
+                .skip(1)
+                .forEach(action -> actions.put(
+                        action.name(), HelpPage.plain(action.usageMessage().description())));
+        page.heading("Actions (each has its own --help)");
+        page.list(actions);
+    }
+
+    private boolean isGlobal(OptionSpec option) {
+        return option.inherited() && command.root().findOption(option.longestName()) != null;
     }
 
     private void addArguments() {
@@ -83,7 +106,7 @@ public final class HelpText {
             page.heading(heading);
             page.options(options);
         });
-        Optional<LauncherWord> otherProgram = LauncherWord.of(command.name());
+        Optional<LauncherWord> otherProgram = LauncherWord.of(Synopsis.name(command));
         if (otherProgram.isPresent()) {
             if (otherProgram.get().options().equals(List.of("--help"))) return;
             page.blank();
@@ -96,7 +119,7 @@ public final class HelpText {
             return;
         }
         List<String> global = command.options().stream()
-                .filter(OptionSpec::inherited)
+                .filter(this::isGlobal)
                 .map(OptionSpec::longestName)
                 .toList();
         page.blank();
@@ -105,7 +128,7 @@ public final class HelpText {
 
     private SequencedMap<String, List<OptionSpec>> optionsByHeading() {
         List<OptionSpec> common = new ArrayList<>(command.options());
-        common.removeIf(option -> option.hidden() || option.inherited());
+        common.removeIf(option -> option.hidden() || isGlobal(option));
         SequencedMap<String, List<OptionSpec>> groups = new LinkedHashMap<>();
         if (command.userObject() instanceof Command annotated) {
             for (OptionGroup group : annotated.getClass().getAnnotationsByType(OptionGroup.class)) {

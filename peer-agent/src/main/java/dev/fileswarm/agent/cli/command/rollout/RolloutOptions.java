@@ -31,12 +31,7 @@ public final class RolloutOptions {
     String soak;
 
     @Mixin
-    WaitOptions waiting = new WaitOptions();
-
-    @Option(
-            names = "--rollback-on-failure",
-            description = "With --wait: after a halt or failure, roll back and wait for that. The status is still 1.")
-    boolean rollbackOnFailure;
+    OutcomeOptions outcome = new OutcomeOptions();
 
     public Strategy strategy() {
         return steps.strategy(soakSeconds());
@@ -44,12 +39,12 @@ public final class RolloutOptions {
 
     /** Validates the options. Call it before anything is changed. */
     public Goal goal() {
-        return validated(waiting.goal());
+        return outcome.validated(outcome.waiting.goal());
     }
 
     /** Like {@link #goal}, for a push whose agent ends with it. */
     public Goal goalOfJob() {
-        return validated(waiting.goalOfJob());
+        return outcome.validated(outcome.waiting.goalOfJob());
     }
 
     /**
@@ -64,15 +59,7 @@ public final class RolloutOptions {
                 && !goal.live()
                 && RolloutWatch.inThisProcess(invocation).isUnchecked(id.owner(), id.name(), id.tag()))
             invocation.output().warn(RolloutFailures.UNCHECKED_SOAK);
-        if (!rollbackOnFailure) return RolloutWatch.await(invocation, id, goal);
-        return RolloutWatch.await(invocation, id, goal, new AutomaticRollback(invocation, id, goal, isRepeat));
-    }
-
-    private Goal validated(Goal goal) {
-        if (rollbackOnFailure && !goal.live())
-            throw CommandFailure.usage(
-                    "--rollback-on-failure needs --wait, because the waiting command rolls back", "add --wait");
-        return goal;
+        return outcome.await(invocation, id, goal, isRepeat);
     }
 
     private long soakSeconds() {

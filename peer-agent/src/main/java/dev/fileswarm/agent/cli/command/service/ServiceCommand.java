@@ -1,13 +1,14 @@
 package dev.fileswarm.agent.cli.command.service;
 
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
-import picocli.CommandLine.Parameters;
 
 /** {@code fileswarm service}. */
 @CommandLine.Command(
@@ -16,73 +17,94 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The service belongs to your account and runs this home's agent. With --system it is the machine's"
-                    + " service, which has its own account. Uninstalling keeps the home and all files.",
-            "",
-            "status exits with 0 if the service is running, 1 if it is not, and 3 if it is not installed.",
+                    + " service, which has its own account.",
             "",
             "Examples:",
             "  fileswarm service install",
             "  fileswarm service status",
+            "  fileswarm service restart",
+            "  fileswarm service uninstall",
             "  sudo fileswarm --system service install"
         })
-public final class ServiceCommand extends Command {
-    enum Action {
-        INSTALL,
-        UNINSTALL,
-        RESTART,
-        STATUS;
-
-        /** The spelling in help, completion and errors. */
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+public final class ServiceCommand extends CommandGroup {
+    @Override
+    public List<Command> actions() {
+        return List.of(new Install(), new Uninstall(), new Restart(), new Status());
     }
-
-    @Parameters(
-            index = "0",
-            arity = "0..1",
-            paramLabel = "ACTION",
-            description = "install, uninstall, restart or status (the default).")
-    Action action = Action.STATUS;
 
     @Override
-    protected ExitStatus run() throws IOException, InterruptedException {
-        Installation installation = Installation.of(System.getProperties());
-        Service service = invocation().options().system
-                ? systemService(installation)
-                : new Service(UserUnit.of(surroundings(), home(), installation), invocation());
-        switch (action) {
-            case INSTALL -> service.install();
-            case RESTART -> service.restart();
-            case UNINSTALL ->
-                output().done(service.uninstall() ? "uninstalled the service" : "the service is not installed");
-            case STATUS -> {}
-        }
-        return report(service.status());
+    protected Optional<String> defaultAction() {
+        return Optional.of("status");
     }
 
-    private Service systemService(Installation installation) throws IOException, InterruptedException {
-        SystemTools tools = new SystemTools(surroundings().environment());
-        SystemAccount.requireUsable(tools, invocation().options());
-        return SystemAccount.service(
-                tools, installation, surroundings(), invocation().options());
-    }
-
-    private ExitStatus report(Service.Status status) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("unit", status.unit());
-        fields.put("installed", status.installed());
-        fields.put("enabled", status.enabled());
-        fields.put("state", status.state());
-        output().result(fields);
-        if (action != Action.STATUS) {
-            if (action != Action.UNINSTALL) output().done(describe(status));
+    @CommandLine.Command(name = "install", description = "Install and start the service")
+    static final class Install extends Action {
+        @Override
+        protected ExitStatus run() throws IOException, InterruptedException {
+            Service service = service();
+            service.install();
+            output().done(describe(report(service)));
             return ExitStatus.OK;
         }
-        output().line(describe(status));
-        if (!status.installed()) return ExitStatus.NOT_FOUND;
-        return status.isRunning() ? ExitStatus.OK : ExitStatus.FAILED;
+    }
+
+    @CommandLine.Command(name = "uninstall", description = "Remove the service, and keep the home and all files")
+    static final class Uninstall extends Action {
+        @Override
+        protected ExitStatus run() throws IOException, InterruptedException {
+            Service service = service();
+            output().done(service.uninstall() ? "uninstalled the service" : "the service is not installed");
+            report(service);
+            return ExitStatus.OK;
+        }
+    }
+
+    @CommandLine.Command(name = "restart", description = "Restart the service")
+    static final class Restart extends Action {
+        @Override
+        protected ExitStatus run() throws IOException, InterruptedException {
+            Service service = service();
+            service.restart();
+            output().done(describe(report(service)));
+            return ExitStatus.OK;
+        }
+    }
+
+    @CommandLine.Command(
+            name = "status",
+            description = "Show whether the service is running (the default)",
+            footer = {"", "Exits with 0 if the service is running, 1 if it is not, and 3 if it is not installed."})
+    static final class Status extends Action {
+        @Override
+        protected ExitStatus run() throws IOException, InterruptedException {
+            Service.Status status = report(service());
+            output().line(describe(status));
+            if (!status.installed()) return ExitStatus.NOT_FOUND;
+            return status.isRunning() ? ExitStatus.OK : ExitStatus.FAILED;
+        }
+    }
+
+    private abstract static class Action extends Command {
+        Service service() throws IOException, InterruptedException {
+            Installation installation = Installation.of(System.getProperties());
+            if (!invocation().options().system)
+                return new Service(UserUnit.of(surroundings(), home(), installation), invocation());
+            SystemTools tools = new SystemTools(surroundings().environment());
+            SystemAccount.requireUsable(tools, invocation().options());
+            return SystemAccount.service(
+                    tools, installation, surroundings(), invocation().options());
+        }
+
+        Service.Status report(Service service) throws IOException, InterruptedException {
+            Service.Status status = service.status();
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("unit", status.unit());
+            fields.put("installed", status.installed());
+            fields.put("enabled", status.enabled());
+            fields.put("state", status.state());
+            output().result(fields);
+            return status;
+        }
     }
 
     private static String describe(Service.Status status) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.shell;
 
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.command.people.PrivateCommand;
 import dev.fileswarm.agent.cli.shell.OldWords;
 import dev.fileswarm.agent.cli.shell.Shell;
@@ -47,12 +48,18 @@ final class LineCompletion implements ShellCompletion {
     @Override
     public List<Suggestion> suggest(List<String> typed, String word) {
         if (typed.isEmpty()) return commandWords(word);
-        List<String> before = inWordsOfToday(typed);
+        List<String> before = new ArrayList<>(inWordsOfToday(typed));
         CommandSpec command = command(before.getFirst());
+        int action = command == null ? -1 : CommandGroup.actionIndex(command, before.subList(1, before.size()));
+        if (action >= 0 && !command.subcommands().isEmpty())
+            command = CommandGroup.action(command, before.remove(action + 1)).orElse(null);
         if (command == null) return List.of();
         OptionSpec valued = optionWaiting(command, before.getLast());
         if (valued != null) return values(command, valued, word);
         if (word.startsWith("-")) return options(command);
+        CommandSpec explained = action >= 0 && command.name().equals("help") ? command(before.get(action + 1)) : null;
+        if (explained != null && before.size() == action + 2)
+            return plain(List.copyOf(explained.subcommands().keySet()));
         ArgSpec positional = positional(command, before);
         return positional == null ? List.of() : values(command, positional, word);
     }
@@ -92,12 +99,15 @@ final class LineCompletion implements ShellCompletion {
     }
 
     private static OptionSpec optionWaiting(CommandSpec command, String previous) {
-        OptionSpec option = command.findOption(previous);
-        return option != null && option.arity().min() > 0 ? option : null;
+        return CommandGroup.options(command).stream()
+                .filter(option ->
+                        option.arity().min() > 0 && List.of(option.names()).contains(previous))
+                .findFirst()
+                .orElse(null);
     }
 
     private static List<Suggestion> options(CommandSpec command) {
-        return command.options().stream()
+        return CommandGroup.options(command).stream()
                 .filter(option -> !option.hidden())
                 .map(option -> new Suggestion(option.longestName(), String.join(" ", option.description()), true))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.help;
 
+import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.values.Synopsis;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ final class CommandReference {
 
             # Commands
 
-            `fileswarm help COMMAND` adds notes and examples. See also the [conventions](command-line.md) of all commands, their
+            `fileswarm help COMMAND [ACTION]` adds notes and examples. See also the [conventions](command-line.md) of all commands, their
             [JSON output](json.md) and their [errors](errors.md).
 
             | Topic | Commands |
@@ -57,7 +58,10 @@ final class CommandReference {
         block(prose(HelpPage.plain(command.usageMessage().description())) + ".");
         if (LauncherWord.of(command.name()).isEmpty()) block("Usage: `" + Synopsis.of(command) + "`");
         for (String alias : command.aliases()) block("Alias: `" + alias + "`");
-        List<ArgSpec> described = new ArrayList<>(own(command.positionalParameters()));
+        List<ArgSpec> described = new ArrayList<>();
+        if (command.subcommands().isEmpty()) described.addAll(own(command.positionalParameters()));
+        else block("| Action | Argument | Meaning |\n|---|---|---|");
+        CommandGroup.withActions(command).skip(1).forEach(this::action);
         Map<String, List<String>> repeated = new LinkedHashMap<>();
         for (OptionSpec option : own(command.options())) {
             String first = firstCommands.putIfAbsent(List.of(label(option), meaning(option)), command.name());
@@ -67,6 +71,20 @@ final class CommandReference {
         table(described);
         repeated.forEach(
                 (first, names) -> block("Options as for " + link(first) + ": " + String.join(", ", names) + "."));
+    }
+
+    private void action(CommandSpec action) {
+        String usage = Synopsis.of(action).replace(action.parent().qualifiedName() + " ", "");
+        String about = prose(HelpPage.plain(action.usageMessage().description()));
+        row("`" + usage.replace(" [options]", "") + "`", "", about + ".");
+        Map<String, List<String>> repeated = new LinkedHashMap<>();
+        for (ArgSpec operand : action.positionalParameters()) row("", "`" + label(operand) + "`", meaning(operand));
+        for (OptionSpec option : own(action.options())) {
+            String first = firstCommands.get(List.of(label(option), meaning(option)));
+            if (first == null) row("", "`" + label(option) + "`", meaning(option));
+            else repeated.computeIfAbsent(first, _ -> new ArrayList<>()).add("`" + option.longestName() + "`");
+        }
+        repeated.forEach((first, names) -> row("", String.join(", ", names), "As for " + link(first) + "."));
     }
 
     private static <T extends ArgSpec> List<T> own(List<T> arguments) {
@@ -98,8 +116,9 @@ final class CommandReference {
         return text.replaceAll("[*<\\[\\\\~]", "\\\\$0");
     }
 
-    private void row(String left, String right) {
-        page.append("| %s | %s |\n".formatted(left.replace("|", "\\|"), right.replace("|", "\\|")));
+    private void row(String... cells) {
+        for (String cell : cells) page.append("| " + cell.replace("|", "\\|") + " ");
+        page.append("|\n");
     }
 
     private void block(String text) {

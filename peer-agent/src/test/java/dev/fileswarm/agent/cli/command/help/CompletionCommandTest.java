@@ -83,6 +83,29 @@ class CompletionCommandTest {
     }
 
     @Test
+    void bash_completes_actions_and_their_own_arguments() throws Exception {
+        assertThat(bash(3, "rollout", "--wait", "sta").lines()).containsExactly("start", "status");
+        assertThat(bash(5, "admin", "--note", "=", "ban", "inv").lines()).containsExactly("invite", "invitations");
+        assertThat(bash(4, "admin", "ban", "log", "--re").lines()).containsExactly("--revoke");
+        assertThat(bash(3, "admin", "group", "").lines()).containsExactly("add", "remove");
+        assertThat(bash(3, "help", "service", "re").lines()).containsExactly("restart");
+    }
+
+    @Test
+    void zsh_completes_actions_and_their_own_arguments() throws Exception {
+        assertThat(zshAfterTab(
+                        "fileswarm rollout --wait pro",
+                        "fileswarm admin --data log ban --re",
+                        "fileswarm admin writer d",
+                        "fileswarm help service re"))
+                .containsExactly(
+                        "fileswarm rollout --wait promote",
+                        "fileswarm admin --data log ban --revoke",
+                        "fileswarm admin writer disable",
+                        "fileswarm help service restart");
+    }
+
+    @Test
     void bash_offers_no_files_where_none_are_wanted() throws Exception {
         Files.writeString(folder.resolve("big.iso"), "");
         for (String[] typed : List.of(

@@ -43,6 +43,20 @@ class LineCompletionTest {
     }
 
     @Test
+    void actions_are_offered_and_then_their_own_arguments() {
+        assertThat(after("service")).containsExactly("install", "uninstall", "restart", "status");
+        assertThat(after("help", "service")).isEqualTo(after("service"));
+        assertThat(after("admin", "--note", "ban")).contains("invite");
+        assertThat(after("admin", "--force", "ban")).containsExactly("anna", "ben");
+        assertThat(after("admin", "group")).containsExactly("add", "remove");
+        assertThat(after("admin", "dance")).isEmpty();
+        assertThat(completion.suggest(List.of("admin", "ban"), "--"))
+                .map(Suggestion::word)
+                .contains("--force", "--data")
+                .doesNotContain("--uses");
+    }
+
+    @Test
     void words_that_an_option_takes_are_offered() {
         assertThat(after("get", "big.iso", "--transport")).containsExactly("auto", "tcp", "udp");
         assertThat(after("get", "--from")).containsExactly("anna", "ben");

@@ -1,0 +1,40 @@
+package dev.fileswarm.agent.cli.command.admin;
+
+import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.tracker.TrackerProblemException;
+import java.io.IOException;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
+
+/** An action that calls the tracker as its operator. */
+abstract class AdminAction extends Command {
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    abstract void runAs(Operator operator) throws IOException, AgentException, InterruptedException;
+
+    @Override
+    protected final ExitStatus run() throws IOException, AgentException, InterruptedException {
+        AdminCommand admin = spec.parent().commandLine().getCommand();
+        try (Operator operator = new Operator(invocation(), admin.tokenFile, admin.dataFolder)) {
+            runAs(operator);
+        } catch (TrackerProblemException e) {
+            if (!e.isTokenEnded() && !e.is("not-allowed")) throw e;
+            throw Operator.rejected();
+        }
+        return ExitStatus.OK;
+    }
+
+    /** The action's own options that the command line has. */
+    final List<String> givenOptions() {
+        return spec.commandLine().getParseResult().matchedOptions().stream()
+                .filter(option -> !option.inherited())
+                .map(OptionSpec::longestName)
+                .distinct()
+                .toList();
+    }
+}
