@@ -79,6 +79,15 @@
         <test.tags>!slow</test.tags>
         <!-- Whether randomized tests run with all of their seeds. -->
         <test.long>false</test.long>
+        <!-- JUnit interrupts a test or a lifecycle method without @Timeout after this time. -->
+        <test.timeout>15m</test.timeout>
+        <!-- Ends a module's tests if one of them ignores that interrupt. 0 means never. -->
+        <test.module.timeout.seconds>7200</test.module.timeout.seconds>
+        <test.junit.parameters>
+            junit.jupiter.execution.timeout.default=${test.timeout}
+            junit.jupiter.execution.timeout.mode=disabled_on_debug
+            junit.jupiter.execution.timeout.threaddump.enabled=true
+        </test.junit.parameters>
         <test.jvm.options>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED --add-opens=java.base/sun.nio.fs=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.options>
         <!-- Prints only failures and totals; false adds stack traces and a line for each class. Logs are in target/*-reports. -->
         <test.quiet>true</test.quiet>
@@ -303,6 +312,10 @@
                     <configuration>
                         <argLine>${test.jvm.options} ${test.compiler.options}</argLine>
                         <groups>${test.tags}</groups>
+                        <properties>
+                            <configurationParameters>${test.junit.parameters}</configurationParameters>
+                        </properties>
+                        <forkedProcessTimeoutInSeconds>${test.module.timeout.seconds}</forkedProcessTimeoutInSeconds>
                         <trimStackTrace>false</trimStackTrace>
                         <statelessTestsetInfoReporter>
                             <disable>${test.quiet}</disable>
@@ -323,6 +336,10 @@
                     <configuration>
                         <argLine>${test.jvm.options} ${test.compiler.options}</argLine>
                         <groups>${test.tags}</groups>
+                        <properties>
+                            <configurationParameters>${test.junit.parameters}</configurationParameters>
+                        </properties>
+                        <forkedProcessTimeoutInSeconds>${test.module.timeout.seconds}</forkedProcessTimeoutInSeconds>
                         <trimStackTrace>false</trimStackTrace>
                         <statelessTestsetInfoReporter>
                             <disable>${test.quiet}</disable>
@@ -567,6 +584,8 @@
             <properties>
                 <test.tags/>
                 <test.long>true</test.long>
+                <test.timeout>24h</test.timeout>
+                <test.module.timeout.seconds>0</test.module.timeout.seconds>
             </properties>
         </profile>
         <!-- Runs the store's tests on a container. They are in the slow tier, so this selects both tiers. -->
