@@ -50,6 +50,7 @@
         <commons-compress.version>1.28.0</commons-compress.version>
         <zstd-jni.version>1.6.0-3</zstd-jni.version>
         <aws-sdk.version>2.61.7</aws-sdk.version>
+        <!-- The WebJars from 10.26.6 to 10.28.0 have CVE-2026-22028. -->
         <preact.version>10.26.4</preact.version>
         <htm.version>3.1.1</htm.version>
         <axe-core.version>4.11.1</axe-core.version>
