@@ -178,7 +178,7 @@ class ArchitectureTest {
                         ROOT + ".cli.warm..",
                         ROOT + ".fleet.attach..")
                 .and()
-                .doNotHaveFullyQualifiedName(ROOT + ".tracker.TrackerProxy$DirectSockets")
+                .doNotHaveFullyQualifiedName(ROOT + ".tracker.http.TrackerProxy$DirectSockets")
                 .and()
                 .doNotHaveFullyQualifiedName(ROOT + ".fleet.serving.CheckRequest")
                 .and()

@@ -2,7 +2,7 @@ package dev.fileswarm.tracker;
 
 import dev.fileswarm.tracker.install.AgentArchives;
 import dev.fileswarm.tracker.limit.Limits;
-import dev.fileswarm.tracker.peer.Network;
+import dev.fileswarm.tracker.peer.address.Network;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;

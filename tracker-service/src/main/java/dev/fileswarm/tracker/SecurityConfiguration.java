@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker;
 
-import dev.fileswarm.tracker.peer.AccessSettings;
-import dev.fileswarm.tracker.peer.TokenIntrospector;
+import dev.fileswarm.tracker.peer.account.TokenIntrospector;
+import dev.fileswarm.tracker.peer.address.AccessSettings;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.problem.SecurityProblems;

@@ -4,7 +4,7 @@ import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.contract.ContractCheck;
-import dev.fileswarm.tracker.peer.Cluster;
+import dev.fileswarm.tracker.peer.signing.Cluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

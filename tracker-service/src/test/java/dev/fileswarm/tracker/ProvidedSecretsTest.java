@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.invitation.Terms;
-import dev.fileswarm.tracker.peer.Sweeps;
+import dev.fileswarm.tracker.peer.member.Sweeps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
-import dev.fileswarm.tracker.peer.StandingInvitation;
+import dev.fileswarm.tracker.peer.signing.StandingInvitation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

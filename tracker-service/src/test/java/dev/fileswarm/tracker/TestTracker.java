@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker;
 
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
-import dev.fileswarm.tracker.peer.Operators;
+import dev.fileswarm.tracker.peer.member.Operators;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

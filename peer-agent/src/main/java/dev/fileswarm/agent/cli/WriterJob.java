@@ -14,7 +14,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.content.store.Folders;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.artifact.WriterKey;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;

@@ -1,5 +1,10 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.Transports;
+import dev.fileswarm.agent.service.gateway.GatewayUsage;
+import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;

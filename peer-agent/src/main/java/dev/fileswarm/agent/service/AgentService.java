@@ -1,5 +1,12 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.offer.OfferReport;
+import dev.fileswarm.agent.service.offer.OfferRequest;
+import dev.fileswarm.agent.service.offer.Share;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

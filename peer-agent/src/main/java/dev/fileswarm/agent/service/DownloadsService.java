@@ -1,5 +1,10 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.WhyReport;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.offer.Share;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,6 +1,11 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.gateway.LinkRequest;
+import dev.fileswarm.agent.service.gateway.MirrorOptions;
+import dev.fileswarm.agent.service.gateway.SignedLink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

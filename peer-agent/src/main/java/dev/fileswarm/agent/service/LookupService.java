@@ -1,7 +1,10 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.tracker.Archive;
-import dev.fileswarm.agent.tracker.OfferFilter;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.offer.FileRow;
+import dev.fileswarm.agent.tracker.artifact.Archive;
+import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,12 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.NoticeEntry;
+import dev.fileswarm.agent.service.event.NoticeListener;
+import dev.fileswarm.agent.service.offer.FileTable;
+import dev.fileswarm.agent.service.people.Blocked;
+import dev.fileswarm.agent.service.people.BroadcastReport;
+import dev.fileswarm.agent.service.people.PrivateTalk;
 import java.io.IOException;
 import java.util.List;
 

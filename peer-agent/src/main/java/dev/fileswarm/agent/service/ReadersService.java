@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.tracker.ReaderList;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

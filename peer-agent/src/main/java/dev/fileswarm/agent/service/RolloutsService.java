@@ -1,6 +1,10 @@
 package dev.fileswarm.agent.service;
 
-import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
+import dev.fileswarm.agent.service.rollout.WatchRequest;
+import dev.fileswarm.agent.service.rollout.WatchResult;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,11 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.AbandonedFolder;
+import dev.fileswarm.agent.service.subscription.BucketAccess;
+import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

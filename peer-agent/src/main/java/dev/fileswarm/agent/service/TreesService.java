@@ -1,5 +1,22 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.service.artifact.ArtifactTag;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.artifact.OldVersion;
+import dev.fileswarm.agent.service.artifact.PruneReport;
+import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.artifact.TagChange;
+import dev.fileswarm.agent.service.artifact.WriterChange;
+import dev.fileswarm.agent.service.download.FetchEstimate;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

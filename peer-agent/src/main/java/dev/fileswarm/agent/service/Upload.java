@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.service.event.Transports;
 import org.jspecify.annotations.NullMarked;
 
 /**

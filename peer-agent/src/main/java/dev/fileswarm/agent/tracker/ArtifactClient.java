@@ -1,6 +1,19 @@
 package dev.fileswarm.agent.tracker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
+import dev.fileswarm.agent.tracker.artifact.RemovedVersions;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
+import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.Query;
+import dev.fileswarm.agent.tracker.http.Required;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactName;

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Required;
 import java.time.Instant;
 import java.util.List;
 

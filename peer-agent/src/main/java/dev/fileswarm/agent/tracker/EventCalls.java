@@ -1,5 +1,13 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.event.FeedReader;
+import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.ConnectFailures;
+import dev.fileswarm.agent.tracker.http.Query;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerHttp;
+import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +19,7 @@ import okhttp3.Response;
 import okhttp3.sse.EventSources;
 
 /** Opens streams of events, at one address after the other. One stream at a time. */
-final class EventCalls {
+public final class EventCalls {
     /** The tracker gives a sign every ten seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
@@ -25,7 +33,7 @@ final class EventCalls {
         this.tracker = tracker;
     }
 
-    int addressCount() {
+    public int addressCount() {
         return http.addresses().size();
     }
 
@@ -36,7 +44,7 @@ final class EventCalls {
      * @param mayNarrow lets a crowded tracker leave out the presence of machines that offer nothing
      * @param watched the artifacts whose rollouts to report
      */
-    void read(String cursor, boolean mayNarrow, Set<String> watched, FeedReader reader) throws TrackerException {
+    public void read(String cursor, boolean mayNarrow, Set<String> watched, FeedReader reader) throws TrackerException {
         TrackerAddress address = http.addresses().get(at);
         boolean isGood = false;
         try {
@@ -47,7 +55,7 @@ final class EventCalls {
         }
     }
 
-    void cancel() {
+    public void cancel() {
         Call call = running;
         if (call != null) call.cancel();
     }

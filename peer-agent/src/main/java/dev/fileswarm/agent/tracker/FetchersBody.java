@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.offer.Fetcher;
 import java.util.List;
 
 /** Fetchers as they travel: whatever of an entry the tracker may have left out is null. */

@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
+import dev.fileswarm.agent.tracker.offer.Holder;
+import dev.fileswarm.agent.tracker.offer.Holders;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;

@@ -1,5 +1,12 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.Query;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.machine.Invitation;
+import dev.fileswarm.agent.tracker.machine.Machine;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;

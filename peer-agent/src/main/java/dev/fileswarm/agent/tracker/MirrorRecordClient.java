@@ -1,5 +1,12 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
+import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.Query;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.List;

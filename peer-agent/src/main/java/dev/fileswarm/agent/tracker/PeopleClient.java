@@ -1,5 +1,15 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.Query;
+import dev.fileswarm.agent.tracker.http.Required;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.machine.Block;
+import dev.fileswarm.agent.tracker.machine.BroadcastAnswer;
+import dev.fileswarm.agent.tracker.machine.Message;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import java.util.Map;

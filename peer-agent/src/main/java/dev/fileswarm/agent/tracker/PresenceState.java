@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  *
  * Used by one thread.
  */
-final class PresenceState {
+public final class PresenceState {
     static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
     static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -43,20 +43,20 @@ final class PresenceState {
     private boolean isAwayPause;
 
     /** What to do now. */
-    enum Step {
+    public enum Step {
         WAIT,
         SIGN_IN,
         HEARTBEAT,
         ANNOUNCE
     }
 
-    PresenceState(RandomGenerator random, long nowNanos) {
+    public PresenceState(RandomGenerator random, long nowNanos) {
         this.random = random;
         this.notBeforeNanos = nowNanos;
     }
 
     /** @param announceNanos when an announcement is due; {@link Long#MAX_VALUE} for never */
-    Step next(long nowNanos, long announceNanos) {
+    public Step next(long nowNanos, long announceNanos) {
         if (nowNanos < notBeforeNanos) return Step.WAIT;
         if (!isSignedIn || nowNanos >= repairNanos) return Step.SIGN_IN;
         // After a failure a heartbeat goes first: it is small, and tells what the tracker still knows.
@@ -66,55 +66,55 @@ final class PresenceState {
     }
 
     /** When {@link #next} will say something other than WAIT, if nothing else happens. */
-    long wakeNanos(long announceNanos) {
+    public long wakeNanos(long announceNanos) {
         if (!isSignedIn || failures > 0) return notBeforeNanos;
         return Math.max(
                 notBeforeNanos, Math.min(lastRenewedNanos + HEARTBEAT_NANOS, Math.min(announceNanos, repairNanos)));
     }
 
     /** Another agent has announced under this name. Once it is quiet, a new sign-in restores the ports and offers. */
-    void displaced(long nowNanos) {
+    public void displaced(long nowNanos) {
         repairNanos = nowNanos + REPAIR_DELAY_NANOS;
     }
 
     /** The tracker lacks this agent's port or version, as after its upgrade or a sign-in from a copy of the home. */
-    void unlisted(long nowNanos) {
+    public void unlisted(long nowNanos) {
         if (repairNanos == Long.MAX_VALUE) displaced(nowNanos);
     }
 
-    boolean isSignedIn() {
+    public boolean isSignedIn() {
         return isSignedIn;
     }
 
     /** @return whether this ends a time without a tracker that was told of */
-    boolean signedIn(long nowNanos) {
+    public boolean signedIn(long nowNanos) {
         isSignedIn = true;
         repairNanos = Long.MAX_VALUE;
         return reached(nowNanos);
     }
 
     /** A heartbeat or an announcement was answered. @return as {@link #signedIn} */
-    boolean renewed(long nowNanos) {
+    public boolean renewed(long nowNanos) {
         tokensEnded = 0;
         return reached(nowNanos);
     }
 
     /** There is a hint that the tracker may be gone: a heartbeat is due. */
-    void check(long nowNanos) {
+    public void check(long nowNanos) {
         lastRenewedNanos = Math.min(lastRenewedNanos, nowNanos - HEARTBEAT_NANOS);
     }
 
     /** Somebody else has just had an answer: the tracker is not away. */
-    void answered(long nowNanos) {
+    public void answered(long nowNanos) {
         if (isAwayPause) notBeforeNanos = nowNanos;
     }
 
-    boolean isSignInNext(long nowNanos) {
+    public boolean isSignInNext(long nowNanos) {
         return !isSignedIn && nowNanos >= notBeforeNanos;
     }
 
     /** Whether the lease has run out since it was last renewed, so that the tracker may have forgotten what is held. */
-    boolean hasLapsed(long nowNanos) {
+    public boolean hasLapsed(long nowNanos) {
         return isSignedIn && nowNanos - lastRenewedNanos > LEASE_NANOS;
     }
 
@@ -124,7 +124,7 @@ final class PresenceState {
      * @param waitNanos how long the tracker asked to wait; 0 where it did not
      * @return whether that is news
      */
-    boolean unreachable(long nowNanos, long waitNanos) {
+    public boolean unreachable(long nowNanos, long waitNanos) {
         notBeforeNanos = nowNanos + Math.max(waitNanos, growing(failures));
         isAwayPause = waitNanos == 0;
         failures++;
@@ -132,7 +132,7 @@ final class PresenceState {
     }
 
     /** The tracker refuses this peer: only a person can change that, so it is asked seldom. @return whether that is news */
-    boolean refused(long nowNanos, String reason) {
+    public boolean refused(long nowNanos, String reason) {
         isSignedIn = false;
         failures++;
         notBeforeNanos = nowNanos + AFTER_REFUSAL.delay(0, random).toNanos();
@@ -141,7 +141,7 @@ final class PresenceState {
     }
 
     /** The token is no good any more. At once to the sign-in, but not in a circle. */
-    void tokenEnded(long nowNanos) {
+    public void tokenEnded(long nowNanos) {
         isSignedIn = false;
         notBeforeNanos = nowNanos + (tokensEnded == 0 ? 0 : growing(tokensEnded));
         isAwayPause = false;

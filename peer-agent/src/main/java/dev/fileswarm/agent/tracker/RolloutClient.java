@@ -1,5 +1,16 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.artifact.Archive;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.Subscriber;
+import dev.fileswarm.agent.tracker.artifact.TagHistory;
+import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.Query;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;

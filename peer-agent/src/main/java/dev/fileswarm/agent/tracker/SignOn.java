@@ -1,6 +1,11 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.AgentVersion;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerUntrustedException;
+import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Proof;

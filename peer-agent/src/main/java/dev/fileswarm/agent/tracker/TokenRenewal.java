@@ -2,7 +2,7 @@ package dev.fileswarm.agent.tracker;
 
 /** Whoever signs in again by itself, and so keeps a client's token good. */
 @FunctionalInterface
-interface TokenRenewal {
+public interface TokenRenewal {
     TokenRenewal NONE = ended -> false;
 
     /**

@@ -1,6 +1,33 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.Query;
+import dev.fileswarm.agent.tracker.http.Required;
+import dev.fileswarm.agent.tracker.http.RetryListener;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerHttp;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
+import dev.fileswarm.agent.tracker.machine.Ban;
+import dev.fileswarm.agent.tracker.machine.Lease;
+import dev.fileswarm.agent.tracker.machine.NameReuse;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
+import dev.fileswarm.agent.tracker.machine.Quota;
+import dev.fileswarm.agent.tracker.machine.Session;
+import dev.fileswarm.agent.tracker.offer.Announcement;
+import dev.fileswarm.agent.tracker.offer.Content;
+import dev.fileswarm.agent.tracker.offer.Fetcher;
+import dev.fileswarm.agent.tracker.offer.Holders;
+import dev.fileswarm.agent.tracker.offer.NewOffer;
+import dev.fileswarm.agent.tracker.offer.Offer;
+import dev.fileswarm.agent.tracker.offer.OfferFilter;
+import dev.fileswarm.agent.tracker.offer.OfferResult;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
@@ -89,12 +116,12 @@ public final class TrackerClient implements AutoCloseable {
         this.token = newToken;
     }
 
-    String token() {
+    public String token() {
         return token;
     }
 
     /** From now on a call whose token has ended waits for the next one, and is made again. */
-    void renewTokens(TokenRenewal newRenewal) {
+    public void renewTokens(TokenRenewal newRenewal) {
         renewal = newRenewal;
     }
 
@@ -104,11 +131,11 @@ public final class TrackerClient implements AutoCloseable {
     }
 
     /** See {@link TrackerHttp#dropIdleConnections}. */
-    void dropIdleConnections() {
+    public void dropIdleConnections() {
         http.dropIdleConnections();
     }
 
-    EventCalls events() {
+    public EventCalls events() {
         return events;
     }
 

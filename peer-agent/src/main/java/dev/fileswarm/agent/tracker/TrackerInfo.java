@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Required;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.time.Instant;

@@ -1,5 +1,12 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.RetryListener;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
+import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
+import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +61,7 @@ public final class TrackerProbe {
         return choosePort(address, address.secure() ? 443 : 80);
     }
 
-    TrackerAddress choosePort(TrackerAddress address, int fallbackPort) {
+    public TrackerAddress choosePort(TrackerAddress address, int fallbackPort) {
         TrackerAddress fallback = address.withPort(fallbackPort);
         return !responds(address) && probe(fallback) == Answer.TRACKER ? fallback : address;
     }

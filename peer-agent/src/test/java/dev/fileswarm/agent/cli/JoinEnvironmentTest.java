@@ -6,7 +6,7 @@ import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.protocol.signing.JoinSecret;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

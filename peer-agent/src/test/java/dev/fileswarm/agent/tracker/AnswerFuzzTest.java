@@ -3,6 +3,18 @@ package dev.fileswarm.agent.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Mutations;
+import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.JoinLink;
+import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerHttp;
+import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
+import dev.fileswarm.agent.tracker.machine.Lease;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
+import dev.fileswarm.agent.tracker.machine.Session;
+import dev.fileswarm.agent.tracker.offer.Offer;
 import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -2,6 +2,11 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

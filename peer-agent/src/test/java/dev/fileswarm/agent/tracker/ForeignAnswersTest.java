@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.fileswarm.agent.peer.transfer.Await;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
+import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.RetryListener;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.presence.EventFeed;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;

@@ -2,6 +2,10 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.artifact.Subscriber;
+import dev.fileswarm.agent.tracker.artifact.TagHistory;
+import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.Outcome;
 import dev.fileswarm.protocol.rollout.State;

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -2,8 +2,9 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TrackerProblems;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

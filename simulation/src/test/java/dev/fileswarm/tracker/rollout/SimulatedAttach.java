@@ -15,7 +15,7 @@ import dev.fileswarm.agent.fleet.subscription.state.Event;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.fleet.subscription.state.Status;
-import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.subscription.Attachment;
 import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.tracker.artifact.TagHistory;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.CurrentTag;

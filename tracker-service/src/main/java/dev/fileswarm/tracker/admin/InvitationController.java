@@ -7,7 +7,7 @@ import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.tracker.invitation.Invitation;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.peer.Peers;
-import dev.fileswarm.tracker.peer.StandingInvitation;
+import dev.fileswarm.tracker.peer.signing.StandingInvitation;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;

@@ -3,9 +3,9 @@ package dev.fileswarm.tracker.admin;
 import static io.swagger.v3.oas.annotations.media.Schema.RequiredMode.REQUIRED;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.tracker.peer.Member;
-import dev.fileswarm.tracker.peer.PeerAddress;
 import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.address.PeerAddress;
+import dev.fileswarm.tracker.peer.member.Member;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.peer.block.Blocks;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;

@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.peer.Signatures;
+import dev.fileswarm.tracker.peer.signing.Signatures;
 
 /**
  * Who changes an artifact. What is stored belongs to the owner and counts against the owner's quotas.

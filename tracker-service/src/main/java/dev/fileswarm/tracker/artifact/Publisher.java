@@ -4,7 +4,7 @@ import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.peer.QuotaUsage;
+import dev.fileswarm.tracker.peer.member.QuotaUsage;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.util.Map;

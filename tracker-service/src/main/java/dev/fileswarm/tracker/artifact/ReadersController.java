@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.CallerSession;
-import dev.fileswarm.tracker.peer.Credentials;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.signing.Credentials;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.problem.ProblemException;

@@ -2,10 +2,10 @@ package dev.fileswarm.tracker.artifact;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
-import dev.fileswarm.tracker.peer.ArtifactRoles;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.peer.NameRole;
 import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.member.ArtifactRoles;
+import dev.fileswarm.tracker.peer.member.NameRole;
 import java.util.List;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.query.Query;

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.tracker.peer.CallerHost;
-import dev.fileswarm.tracker.peer.KeyChanges;
+import dev.fileswarm.tracker.peer.address.CallerHost;
+import dev.fileswarm.tracker.peer.member.KeyChanges;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;

@@ -3,11 +3,11 @@ package dev.fileswarm.tracker.artifact;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.tracker.peer.Cluster;
-import dev.fileswarm.tracker.peer.KeyChanges;
 import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.peer.Signatures;
+import dev.fileswarm.tracker.peer.member.KeyChanges;
+import dev.fileswarm.tracker.peer.signing.Cluster;
+import dev.fileswarm.tracker.peer.signing.Signatures;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.store.StoreIndexes;

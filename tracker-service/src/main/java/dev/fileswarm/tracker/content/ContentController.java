@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.content;
 
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.tracker.peer.Blocks;
+import dev.fileswarm.tracker.peer.block.Blocks;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;

@@ -2,8 +2,8 @@ package dev.fileswarm.tracker.content;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.tracker.peer.PeerAddress;
 import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.address.PeerAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.fileswarm.tracker.event;
 
 import dev.fileswarm.tracker.message.Inboxes;
 import dev.fileswarm.tracker.peer.CallerSession;
-import dev.fileswarm.tracker.peer.Cluster;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.signing.Cluster;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.rollout.RolloutLookup;

@@ -4,9 +4,9 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.peer.NameRole;
 import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.peer.PeerInfo;
+import dev.fileswarm.tracker.peer.member.NameRole;
 import dev.fileswarm.tracker.shared.Page;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;

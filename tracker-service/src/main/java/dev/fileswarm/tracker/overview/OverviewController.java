@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.overview;
 
 import dev.fileswarm.tracker.content.OfferTotals;
-import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Sight;
+import dev.fileswarm.tracker.peer.block.Blocks;
 import dev.fileswarm.tracker.shared.Caller;
 import dev.fileswarm.tracker.store.StoreClock;
 import dev.fileswarm.tracker.store.WriteProbe;

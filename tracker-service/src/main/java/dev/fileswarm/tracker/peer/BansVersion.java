@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
  * within one of whom to refuse: a credential that is out cannot be taken back.
  */
 @Component
-class BansVersion extends SharedVersion {
+public class BansVersion extends SharedVersion {
     BansVersion(MongoOperations mongo) {
         super(mongo, "bans");
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.peer.address.PeerAddress;
 import dev.fileswarm.tracker.shared.Caller;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param graceSeconds the invitation's
  */
 @NullMarked
-record Enrollment(
+public record Enrollment(
         @Nullable String invitation,
         boolean ephemeral,
         @Nullable String site,

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.tracker.peer.address.PeerAddress;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param localAddresses unverified addresses behind NAT; null if the agent has not reported its connectivity since it signed in
  */
 @NullMarked
-record MachineStatus(
+public record MachineStatus(
         @Nullable String site,
         @Nullable Long freeDiskBytes,
         @Nullable Boolean reachable,
         @Nullable List<PeerAddress> localAddresses) {
-    static final MachineStatus UNKNOWN = new MachineStatus(null, null, null, null);
+    public static final MachineStatus UNKNOWN = new MachineStatus(null, null, null, null);
 }

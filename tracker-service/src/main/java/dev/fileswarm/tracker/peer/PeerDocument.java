@@ -1,6 +1,9 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.peer.address.CallerHost;
+import dev.fileswarm.tracker.peer.address.PeerAddress;
+import dev.fileswarm.tracker.peer.signing.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +33,7 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param keyChanges oldest first; null for none
  */
 @Document("peers")
-record PeerDocument(
+public record PeerDocument(
         @MongoId(FieldType.STRING) String id,
         String name,
         byte[] key,
@@ -59,7 +62,8 @@ record PeerDocument(
     static final String ANNOUNCED_SEQUENCE = "announcedSequence";
 
     /** A new member, which is offline until it signs in. */
-    static PeerDocument joining(PeerName name, byte[] key, Enrollment enrollment, List<String> groups, Instant now) {
+    public static PeerDocument joining(
+            PeerName name, byte[] key, Enrollment enrollment, List<String> groups, Instant now) {
         return new PeerDocument(
                 name.lowerCase(),
                 name.value(),
@@ -85,11 +89,11 @@ record PeerDocument(
                 null);
     }
 
-    boolean isEphemeral() {
+    public boolean isEphemeral() {
         return enrollment != null && enrollment.ephemeral();
     }
 
-    boolean hasGrace() {
+    public boolean hasGrace() {
         return isEphemeral() && enrollment.grace().isPositive();
     }
 
@@ -98,7 +102,7 @@ record PeerDocument(
         return enrollment == null ? null : enrollment.site();
     }
 
-    PeerName peerName() {
+    public PeerName peerName() {
         return new PeerName(name);
     }
 
@@ -111,7 +115,7 @@ record PeerDocument(
         return leavingSince == null && leaseUntil != null && leaseUntil.isAfter(now);
     }
 
-    PeerInfo info(Instant now) {
+    public PeerInfo info(Instant now) {
         return new PeerInfo(
                 peerName(),
                 key == null ? null : Text.of(key),

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param sight of the reader
  */
-record PeerFilter(Boolean online, Instant seenSince, Sight sight) {
+public record PeerFilter(Boolean online, Instant seenSince, Sight sight) {
     /** The ids of those that look offline to the reader. */
     List<String> hidden() {
         return sight.hiddenSince().keySet().stream().map(PeerFilter::idIn).toList();

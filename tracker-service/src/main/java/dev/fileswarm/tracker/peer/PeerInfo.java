@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.tracker.peer.address.PeerAddress;
 import java.time.Instant;
 import java.util.List;
 

@@ -4,6 +4,9 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.client.model.Filters;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.peer.address.CallerHost;
+import dev.fileswarm.tracker.peer.address.PeerAddress;
+import dev.fileswarm.tracker.peer.signing.Text;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.Plain;
@@ -29,7 +32,7 @@ import org.springframework.stereotype.Repository;
 
 /** Reads and changes peer documents; every change is one document's, and says what it expects to find. */
 @Repository
-class PeerStore implements StoreIndexes {
+public class PeerStore implements StoreIndexes {
     private static final String EPHEMERAL = "enrollment.ephemeral";
     private static final String REACHABLE = "status.reachable";
     private static final String LOCAL_ADDRESSES = "status.localAddresses";
@@ -59,7 +62,7 @@ class PeerStore implements StoreIndexes {
                 StoreIndexes.on("peers", new Index("leavingSince", Sort.Direction.ASC).sparse()));
     }
 
-    Optional<PeerDocument> find(PeerName name) {
+    public Optional<PeerDocument> find(PeerName name) {
         return peers.ask(name);
     }
 
@@ -83,13 +86,13 @@ class PeerStore implements StoreIndexes {
                 .toList();
     }
 
-    List<PeerDocument> findAll(Collection<PeerName> names) {
+    public List<PeerDocument> findAll(Collection<PeerName> names) {
         List<String> ids = names.stream().map(PeerName::lowerCase).toList();
         return Plain.find(mongo, PeerDocument.class, Filters.in("_id", ids));
     }
 
     /** By name; {@code after} may be null. One more than a page shows, where there are as many. */
-    List<PeerDocument> list(PeerFilter filter, String after, int count, Instant now) {
+    public List<PeerDocument> list(PeerFilter filter, String after, int count, Instant now) {
         List<Criteria> all = new ArrayList<>();
         // Without a beginning, FerretDB sorts the whole collection for a page.
         all.add(where("id").gt(after == null ? "" : after));
@@ -106,7 +109,7 @@ class PeerStore implements StoreIndexes {
     }
 
     /** All records after a name, in order, including those of vanished members. The caller closes the stream. */
-    Stream<PeerDocument> streamAfter(String after) {
+    public Stream<PeerDocument> streamAfter(String after) {
         return mongo.stream(Query.query(where("id").gt(after)).with(Sort.by("id")), PeerDocument.class);
     }
 
@@ -125,12 +128,12 @@ class PeerStore implements StoreIndexes {
     }
 
     /** Asked seldom, so there is no index for it. */
-    List<PeerDocument> withKey(byte[] key) {
+    public List<PeerDocument> withKey(byte[] key) {
         return mongo.find(Query.query(where("key").is(key)), PeerDocument.class);
     }
 
     /** Throws {@link org.springframework.dao.DuplicateKeyException} when the name is taken. */
-    void insert(PeerDocument peer) {
+    public void insert(PeerDocument peer) {
         BulkInsert.one(mongo, peer);
     }
 
@@ -162,7 +165,7 @@ class PeerStore implements StoreIndexes {
     }
 
     /** Returns false if the membership has ended, or no longer has the former key. */
-    boolean changeKey(PeerInfo member, byte[] newKey, KeyChange change) {
+    public boolean changeKey(PeerInfo member, byte[] newKey, KeyChange change) {
         Query unchanged = present(member.name())
                 .addCriteria(where("registeredAt").is(member.registeredAt()))
                 .addCriteria(where("key").is(Text.bytes(change.formerKey())));
@@ -175,33 +178,33 @@ class PeerStore implements StoreIndexes {
         return changes(member.name(), unchanged, update);
     }
 
-    void setCredentialUntil(PeerName name, Instant until) {
+    public void setCredentialUntil(PeerName name, Instant until) {
         changes(name, present(name), new Update().set("credentialUntil", until));
     }
 
     /** Changes nothing else: verifying takes seconds, in which the peer may have changed its ports. */
-    boolean setExtraAddresses(PeerName name, List<String> addresses) {
+    public boolean setExtraAddresses(PeerName name, List<String> addresses) {
         return changes(name, present(name), new Update().set("extraAddresses", addresses));
     }
 
-    boolean setAddresses(PeerName name, int tcpPort, int udpPort, String claimedHost) {
+    public boolean setAddresses(PeerName name, int tcpPort, int udpPort, String claimedHost) {
         Update update = new Update().set("tcpPort", tcpPort).set("udpPort", udpPort);
         if (claimedHost == null) update.unset("claimedHost");
         else update.set("claimedHost", claimedHost);
         return changes(name, present(name), update);
     }
 
-    boolean setStatus(PeerName name, String site, Long freeDiskBytes) {
+    public boolean setStatus(PeerName name, String site, Long freeDiskBytes) {
         return changes(
                 name, present(name), new Update().set("status.site", site).set("status.freeDiskBytes", freeDiskBytes));
     }
 
-    boolean setLocalAddresses(PeerName name, List<PeerAddress> addresses) {
+    public boolean setLocalAddresses(PeerName name, List<PeerAddress> addresses) {
         return changes(name, present(name), new Update().set(LOCAL_ADDRESSES, addresses));
     }
 
     /** Does nothing if the peer has moved to another port during the probe. */
-    void setReachable(PeerDocument probed, boolean reachable) {
+    public void setReachable(PeerDocument probed, boolean reachable) {
         changes(
                 probed.peerName(),
                 same(probed).addCriteria(where("tcpPort").is(probed.tcpPort())),
@@ -213,7 +216,7 @@ class PeerStore implements StoreIndexes {
     }
 
     /** Returns whether the groups have changed. */
-    boolean addGroup(PeerDocument peer, String group) {
+    public boolean addGroup(PeerDocument peer, String group) {
         return changes(
                 peer.peerName(),
                 same(peer).addCriteria(where("groups").ne(group)),
@@ -221,7 +224,7 @@ class PeerStore implements StoreIndexes {
     }
 
     /** Returns whether the groups have changed. */
-    boolean removeGroup(PeerDocument peer, String group) {
+    public boolean removeGroup(PeerDocument peer, String group) {
         return changes(
                 peer.peerName(), same(peer).addCriteria(where("groups").is(group)), new Update().pull("groups", group));
     }
@@ -248,26 +251,26 @@ class PeerStore implements StoreIndexes {
     }
 
     /** Those whose lease ended in that time, and who were not told to be offline. */
-    List<PeerDocument> lapsed(Instant from, Instant until, int count) {
+    public List<PeerDocument> lapsed(Instant from, Instant until, int count) {
         Criteria ended = where("leaseUntil").gt(from).lte(until).and("online").is(true);
         return mongo.find(Query.query(ended).limit(count), PeerDocument.class);
     }
 
-    List<PeerDocument> keylessUnusedSince(Instant since, int count) {
+    public List<PeerDocument> keylessUnusedSince(Instant since, int count) {
         return mongo.find(
                 Query.query(where("lastSeenAt").lt(since).and("key").exists(false))
                         .limit(count),
                 PeerDocument.class);
     }
 
-    List<PeerDocument> ephemeralUnseenSince(Instant since, int count) {
+    public List<PeerDocument> ephemeralUnseenSince(Instant since, int count) {
         return mongo.find(
                 Query.query(where("lastSeenAt").lt(since).and(EPHEMERAL).is(true))
                         .limit(count),
                 PeerDocument.class);
     }
 
-    List<PeerDocument> leavingSince(Instant since, int count) {
+    public List<PeerDocument> leavingSince(Instant since, int count) {
         return mongo.find(Query.query(where("leavingSince").lt(since)).limit(count), PeerDocument.class);
     }
 
@@ -275,12 +278,12 @@ class PeerStore implements StoreIndexes {
         changes(name, present(name), new Update().max("lastSeenAt", now));
     }
 
-    boolean markLeaving(PeerDocument peer, Instant now) {
+    public boolean markLeaving(PeerDocument peer, Instant now) {
         Update update = new Update().set("leavingSince", now).set("leaseUntil", now);
         return changes(peer.peerName(), same(peer), update);
     }
 
-    boolean markLeavingIfOffline(PeerDocument peer, Instant now) {
+    public boolean markLeavingIfOffline(PeerDocument peer, Instant now) {
         return changes(
                 peer.peerName(),
                 same(peer).addCriteria(where("leaseUntil").lte(now)),
@@ -288,7 +291,7 @@ class PeerStore implements StoreIndexes {
     }
 
     /** Begins a new {@link Membership} for a record that is leaving, so that nothing stored for the old one counts. */
-    void restartMembership(PeerDocument peer, Instant now) {
+    public void restartMembership(PeerDocument peer, Instant now) {
         Instant since =
                 now.isAfter(peer.registeredAt()) ? now : peer.registeredAt().plusMillis(1);
         changes(
@@ -301,7 +304,7 @@ class PeerStore implements StoreIndexes {
                         .unset(PeerDocument.ANNOUNCED_SEQUENCE));
     }
 
-    void remove(PeerDocument peer) {
+    public void remove(PeerDocument peer) {
         mongo.remove(same(peer), PeerDocument.class);
         memory.changed(peer.peerName());
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.tracker.peer.address.PeerAddress;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;

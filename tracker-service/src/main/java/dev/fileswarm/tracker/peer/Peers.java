@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.peer.address.CallerHost;
+import dev.fileswarm.tracker.peer.signing.Credentials;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
@@ -150,7 +152,7 @@ public class Peers {
     }
 
     /** The same, as it is or was a moment ago. */
-    PeerInfo recalled(PeerName name) {
+    public PeerInfo recalled(PeerName name) {
         return peers.recall(name).orElseThrow(() -> Presence.unknown(name)).info(clock.instant());
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.peer;
 
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.peer.address.CallerHost;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
@@ -11,8 +12,8 @@ import org.springframework.stereotype.Component;
 
 /** Who is here: a peer is online while its lease lasts, and tells each change once. */
 @Component
-class Presence {
-    static final Duration LEASE = Duration.ofSeconds(30);
+public class Presence {
+    public static final Duration LEASE = Duration.ofSeconds(30);
 
     private final PeerStore peers;
     private final TableVersion table;
@@ -48,14 +49,14 @@ class Presence {
         return before.online() && !before.hasLease(now) && after.hasLease(now);
     }
 
-    void begin(PeerDocument peer, CallerHost host, int tcpPort, int udpPort, String agentVersion) {
+    public void begin(PeerDocument peer, CallerHost host, int tcpPort, int udpPort, String agentVersion) {
         Instant now = clock.instant();
         PeerName name = peer.peerName();
         if (!peers.signIn(peer, host, tcpPort, udpPort, agentVersion, now, now.plus(LEASE))) throw unknown(name);
         tellOnline(name);
     }
 
-    void end(PeerName name) {
+    public void end(PeerName name) {
         peers.endLease(name, clock.instant());
         tellOffline(name);
     }
@@ -64,16 +65,16 @@ class Presence {
         if (peers.tellsOnline(name, clock.instant())) tell(new PeerEvent.CameOnline(name));
     }
 
-    void tellOffline(PeerName name) {
+    public void tellOffline(PeerName name) {
         if (peers.tellsOffline(name, clock.instant())) tell(new PeerEvent.WentOffline(name));
     }
 
-    void tell(PeerEvent event) {
+    public void tell(PeerEvent event) {
         events.publishEvent(event);
         table.change();
     }
 
-    static ProblemException unknown(PeerName name) {
+    public static ProblemException unknown(PeerName name) {
         return ProblemException.unknownPeer(name.toString(), "No peer is named '" + name + "'.");
     }
 }

@@ -5,6 +5,7 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.Updates;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.peer.address.CallerHost;
 import dev.fileswarm.tracker.store.Together;
 import jakarta.annotation.PreDestroy;
 import java.time.Clock;

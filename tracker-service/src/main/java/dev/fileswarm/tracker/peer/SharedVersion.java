@@ -12,7 +12,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** A counter that all trackers of a store share. Heartbeats carry it, so that agents notice a change without an event. */
 @NullMarked
-abstract class SharedVersion {
+public abstract class SharedVersion {
     private static final String COLLECTION = "cluster";
     private static final String VERSION = "version";
     private static final long REFRESH_MILLIS = 1_000;

@@ -13,7 +13,7 @@ public final class Sight {
     /** When each {@link Membership} blocked the reader. */
     private final Map<String, Instant> hiddenSince;
 
-    Sight(Map<String, Instant> hiddenSince) {
+    public Sight(Map<String, Instant> hiddenSince) {
         this.hiddenSince = Map.copyOf(hiddenSince);
     }
 

@@ -5,6 +5,9 @@ import static org.springframework.data.mongodb.core.query.Criteria.where;
 import com.mongodb.client.model.Filters;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.peer.signing.Challenges;
+import dev.fileswarm.tracker.peer.signing.Text;
+import dev.fileswarm.tracker.peer.signing.UsedNonceDocument;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
@@ -29,7 +32,7 @@ import org.springframework.stereotype.Component;
 
 /** Gives out bearer tokens, tells whose they are, and takes them back. */
 @Component
-class Tokens implements StoreIndexes {
+public class Tokens implements StoreIndexes {
     static final Duration LIFE = Duration.ofHours(24);
 
     /** An operator's ends that long after its tracker has ended. */
@@ -66,7 +69,7 @@ class Tokens implements StoreIndexes {
                 this::findAll);
     }
 
-    record Token(String text, Instant expiresAt) {}
+    public record Token(String text, Instant expiresAt) {}
 
     @Override
     public List<On> indexes() {
@@ -76,7 +79,7 @@ class Tokens implements StoreIndexes {
                 StoreIndexes.on("usedNonces", new Index("expiresAt", Sort.Direction.ASC)));
     }
 
-    Token issue(PeerName name, boolean keyless) {
+    public Token issue(PeerName name, boolean keyless) {
         String text = Text.of(Text.random(TOKEN_BYTES));
         Instant now = clock.instant();
         Instant expiresAt = now.plus(LIFE);
@@ -85,24 +88,24 @@ class Tokens implements StoreIndexes {
     }
 
     /** Makes a token that somebody else chose an operator's, or lets it be one for longer. */
-    void admitOperator(String text) {
+    public void admitOperator(String text) {
         Instant now = clock.instant();
         mongo.save(new TokenDocument(hash(text), null, null, false, now, now.plus(OPERATOR_LIFE), null));
     }
 
     /** Admits the operator token that all trackers share, and ends the former one. */
-    void replaceSharedOperator(String text) {
+    public void replaceSharedOperator(String text) {
         Instant now = clock.instant();
         mongo.save(new TokenDocument(hash(text), null, SHARED, false, now, now.plus(OPERATOR_LIFE), null));
         mongo.remove(Query.query(where("name").is(SHARED).and("_id").ne(hash(text))), TokenDocument.class);
     }
 
-    void revokeOperator(String id) {
+    public void revokeOperator(String id) {
         mongo.remove(Query.query(where("_id").is(id)), TokenDocument.class);
     }
 
     /** Does nothing if another tracker has replaced the token. */
-    void renewSharedOperator(String text) {
+    public void renewSharedOperator(String text) {
         mongo.updateFirst(
                 Query.query(where("_id").is(hash(text))),
                 new Update().set("expiresAt", clock.instant().plus(OPERATOR_LIFE)),
@@ -110,7 +113,7 @@ class Tokens implements StoreIndexes {
     }
 
     /** Whose token this is; throws {@code not-signed-in} or {@code token-expired}. */
-    Caller callerOf(String text) {
+    public Caller callerOf(String text) {
         if (text.length() > MAX_TOKEN_TEXT) throw notValid();
         TokenDocument token = tokens.recall(hash(text))
                 .filter(found -> found.endedAt() == null)
@@ -132,12 +135,12 @@ class Tokens implements StoreIndexes {
                         + " running tracker.");
     }
 
-    static CallerSession sessionOf(String text) {
+    public static CallerSession sessionOf(String text) {
         return new CallerSession(hash(text));
     }
 
     /** Whether the session's token still is good; asking counts as using it. */
-    boolean isValid(CallerSession session) {
+    public boolean isValid(CallerSession session) {
         Optional<TokenDocument> token = tokens.ask(session.id()).filter(this::speaksForAPeer);
         token.filter(TokenDocument::keyless).ifPresent(used -> noteUse(used, clock.instant()));
         return token.isPresent();
@@ -150,22 +153,22 @@ class Tokens implements StoreIndexes {
     }
 
     /** Whose token this was until it was ended; empty while it is valid, and for what never was a token. */
-    Optional<PeerName> endedTokenOf(String text) {
+    public Optional<PeerName> endedTokenOf(String text) {
         if (text.length() > MAX_TOKEN_TEXT) return Optional.empty();
         return tokens.ask(hash(text)).filter(token -> token.endedAt() != null).map(token -> new PeerName(token.name()));
     }
 
     /** One of that peer's. */
-    void end(PeerName name, String text) {
+    public void end(PeerName name, String text) {
         endWhere(name, where("_id").is(hash(text)));
     }
 
-    void endAll(PeerName name) {
+    public void endAll(PeerName name) {
         endWhere(name, where("peer").is(name.lowerCase()));
     }
 
     /** The ids of all that speak for the name. */
-    List<String> idsOf(PeerName name) {
+    public List<String> idsOf(PeerName name) {
         Query valid =
                 Query.query(where("peer").is(name.lowerCase()).and("endedAt").exists(false));
         return mongo.find(valid, TokenDocument.class).stream()
@@ -173,7 +176,7 @@ class Tokens implements StoreIndexes {
                 .toList();
     }
 
-    void endAll(PeerName name, List<String> ids) {
+    public void endAll(PeerName name, List<String> ids) {
         if (ids.isEmpty()) memory.changed(name);
         else endWhere(name, where("_id").in(ids)); // for none, DocumentDB would look through all
     }
@@ -199,7 +202,7 @@ class Tokens implements StoreIndexes {
                 ErrorCode.NOT_SIGNED_IN, "The token is invalid or has been revoked. Sign in again.");
     }
 
-    void forgetExpired(Instant now) {
+    public void forgetExpired(Instant now) {
         mongo.remove(Query.query(where("expiresAt").lt(now.minus(REMEMBERED))), TokenDocument.class);
         // A tracker whose clock is a little behind still takes a nonce that has expired here.
         mongo.remove(Query.query(where("expiresAt").lt(now.minus(Challenges.LIFE))), UsedNonceDocument.class);

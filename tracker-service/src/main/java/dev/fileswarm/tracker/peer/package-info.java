@@ -6,5 +6,6 @@
  * offer or say.
  */
 @org.springframework.modulith.ApplicationModule(
+        type = org.springframework.modulith.ApplicationModule.Type.OPEN,
         allowedDependencies = {"shared", "problem", "limit", "store", "audit", "invitation"})
 package dev.fileswarm.tracker.peer;

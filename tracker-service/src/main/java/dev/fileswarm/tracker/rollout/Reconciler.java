@@ -4,7 +4,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
-import dev.fileswarm.tracker.peer.OutageGrace;
+import dev.fileswarm.tracker.peer.member.OutageGrace;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;

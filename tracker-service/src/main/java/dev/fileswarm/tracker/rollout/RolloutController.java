@@ -13,7 +13,7 @@ import dev.fileswarm.tracker.audit.AuditAction;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
-import dev.fileswarm.tracker.peer.Blocks;
+import dev.fileswarm.tracker.peer.block.Blocks;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.problem.ProblemException;

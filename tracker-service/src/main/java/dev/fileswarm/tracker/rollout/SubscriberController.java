@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
-import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.block.Blocks;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;

@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.swarm;
 
 import dev.fileswarm.tracker.peer.Announcer;
-import dev.fileswarm.tracker.peer.CallerHost;
 import dev.fileswarm.tracker.peer.CallerSession;
 import dev.fileswarm.tracker.peer.HeartbeatAnswer;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.address.CallerHost;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;

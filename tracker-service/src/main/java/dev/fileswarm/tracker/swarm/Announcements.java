@@ -6,7 +6,7 @@ import dev.fileswarm.tracker.content.Contents;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
 import dev.fileswarm.tracker.peer.Membership;
-import dev.fileswarm.tracker.peer.QuotaUsage;
+import dev.fileswarm.tracker.peer.member.QuotaUsage;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.store.Together;
 import java.time.Clock;

@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.swarm;
 
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.tracker.peer.Blocks;
 import dev.fileswarm.tracker.peer.Connectivity;
-import dev.fileswarm.tracker.peer.PeerAddress;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
+import dev.fileswarm.tracker.peer.address.PeerAddress;
+import dev.fileswarm.tracker.peer.block.Blocks;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
 import dev.fileswarm.tracker.shared.Caller;

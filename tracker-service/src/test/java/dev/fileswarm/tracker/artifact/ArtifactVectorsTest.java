@@ -8,7 +8,7 @@ import dev.fileswarm.protocol.signing.Payloads;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.SignatureVectors;
 import dev.fileswarm.tracker.peer.PeerInfo;
-import dev.fileswarm.tracker.peer.Signatures;
+import dev.fileswarm.tracker.peer.signing.Signatures;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

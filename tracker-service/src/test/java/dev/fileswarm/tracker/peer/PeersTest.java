@@ -9,6 +9,7 @@ import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.peer.address.CallerHost;
 import dev.fileswarm.tracker.shared.Caller;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

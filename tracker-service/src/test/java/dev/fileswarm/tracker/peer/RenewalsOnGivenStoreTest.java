@@ -6,6 +6,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.peer.address.CallerHost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -5,10 +5,10 @@ import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.sharing.connectivity.Connectivity;
 import dev.fileswarm.agent.sharing.connectivity.ConnectivityReporter;
-import dev.fileswarm.agent.tracker.Lease;
-import dev.fileswarm.agent.tracker.PresenceListener;
-import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.machine.Lease;
+import dev.fileswarm.agent.tracker.machine.Session;
+import dev.fileswarm.agent.tracker.presence.PresenceListener;
 import dev.fileswarm.protocol.name.PeerName;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.tracker.PresenceListener;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.presence.PresenceListener;
 import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.fleet.rollout.Rollouts;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
-import dev.fileswarm.agent.service.SourceProblem;
+import dev.fileswarm.agent.service.rollout.SourceProblem;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
-import dev.fileswarm.agent.tracker.RolloutWatches;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.presence.RolloutWatches;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;

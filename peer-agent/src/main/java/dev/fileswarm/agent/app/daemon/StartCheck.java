@@ -4,7 +4,7 @@ import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

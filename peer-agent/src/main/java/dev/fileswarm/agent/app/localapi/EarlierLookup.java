@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.app.localapi;
 
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

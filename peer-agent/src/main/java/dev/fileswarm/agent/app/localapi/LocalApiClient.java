@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.app.localapi;
 
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.app.localapi;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.EarlierWording;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.app.page;
 
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.app.page;
 
 import dev.fileswarm.agent.app.localapi.LocalCalls;
 import dev.fileswarm.agent.app.localapi.Routes;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;

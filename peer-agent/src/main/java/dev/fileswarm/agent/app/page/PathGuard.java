@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

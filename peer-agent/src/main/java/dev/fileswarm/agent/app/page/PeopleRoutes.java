@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentMonitor;
-import dev.fileswarm.agent.service.Blocked;
-import dev.fileswarm.agent.service.ChatMessage;
-import dev.fileswarm.agent.service.Notice;
-import dev.fileswarm.agent.service.NoticeLines;
 import dev.fileswarm.agent.service.PeopleService;
-import dev.fileswarm.agent.service.PrivateTalk;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.event.NoticeLines;
+import dev.fileswarm.agent.service.people.Blocked;
+import dev.fileswarm.agent.service.people.ChatMessage;
+import dev.fileswarm.agent.service.people.PrivateTalk;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

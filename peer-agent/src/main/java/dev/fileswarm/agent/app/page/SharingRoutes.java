@@ -1,17 +1,17 @@
 package dev.fileswarm.agent.app.page;
 
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.OfferReport;
-import dev.fileswarm.agent.service.OfferRequest;
-import dev.fileswarm.agent.service.PushReport;
-import dev.fileswarm.agent.service.PushRequest;
 import dev.fileswarm.agent.service.ServedTree;
-import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.offer.OfferReport;
+import dev.fileswarm.agent.service.offer.OfferRequest;
+import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
-import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.Upload;
+import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

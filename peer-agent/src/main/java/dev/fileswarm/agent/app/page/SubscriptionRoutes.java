@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.SubscriberProgress;
-import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
-import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.UserInput;
+import dev.fileswarm.agent.service.subscription.SubscriberProgress;
+import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.nio.file.Path;

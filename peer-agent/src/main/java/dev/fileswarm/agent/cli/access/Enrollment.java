@@ -4,7 +4,7 @@ import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
-import dev.fileswarm.agent.tracker.Session;
+import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.JoinSecret;
 import java.io.IOException;

@@ -7,11 +7,11 @@ import dev.fileswarm.agent.cli.output.AdviceRenderer;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerProbe;
-import dev.fileswarm.agent.tracker.TrackerProxy;
-import dev.fileswarm.agent.tracker.TrackerUnreachableException;
+import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
+import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

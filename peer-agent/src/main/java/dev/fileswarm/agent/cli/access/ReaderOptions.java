@@ -2,10 +2,10 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ReadersService;
-import dev.fileswarm.agent.tracker.ReaderList;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

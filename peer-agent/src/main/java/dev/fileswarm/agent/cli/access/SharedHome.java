@@ -4,7 +4,7 @@ import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import java.io.IOException;
 
 /** Whoever has logged out stays so: only a command that is about signing in ends it. */

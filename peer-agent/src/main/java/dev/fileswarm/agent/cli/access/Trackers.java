@@ -2,10 +2,10 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.tracker.PathPrefixException;
-import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerProbe;
-import dev.fileswarm.agent.tracker.TrackerProxy;
+import dev.fileswarm.agent.tracker.http.PathPrefixException;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -12,9 +12,9 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 

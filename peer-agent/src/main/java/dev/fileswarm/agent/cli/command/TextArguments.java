@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import java.util.List;
 
 /** Text that needs no quotes: the remaining words of a command line, in one. */

@@ -1,15 +1,15 @@
 package dev.fileswarm.agent.cli.demo;
 
 import dev.fileswarm.agent.content.store.PlainFiles;
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.FetchReport;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.FetchTarget;
-import dev.fileswarm.agent.service.FileRow;
-import dev.fileswarm.agent.service.OfferRequest;
-import dev.fileswarm.agent.service.PeerShare;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.PeerShare;
+import dev.fileswarm.agent.service.offer.FileRow;
+import dev.fileswarm.agent.service.offer.OfferRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

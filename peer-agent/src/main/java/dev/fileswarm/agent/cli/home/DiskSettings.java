@@ -4,7 +4,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.content.store.DiskReserve;
-import dev.fileswarm.agent.service.FolderSettings;
+import dev.fileswarm.agent.service.subscription.FolderSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;

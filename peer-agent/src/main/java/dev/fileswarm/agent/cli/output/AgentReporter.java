@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.output;
 
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;

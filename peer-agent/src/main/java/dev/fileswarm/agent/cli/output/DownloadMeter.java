@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.output;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.PeerShare;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.PeerShare;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

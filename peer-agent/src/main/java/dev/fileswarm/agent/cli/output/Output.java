@@ -5,7 +5,7 @@ import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.service.StepMeter;
+import dev.fileswarm.agent.service.event.StepMeter;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.PrintStream;
 import java.util.List;

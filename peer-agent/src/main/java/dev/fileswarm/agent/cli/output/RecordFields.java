@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.output;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.service.NotPrinted;
+import dev.fileswarm.agent.service.event.NotPrinted;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.process;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.content.tree.PathFilter;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.TreeProblems;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TreeProblems;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

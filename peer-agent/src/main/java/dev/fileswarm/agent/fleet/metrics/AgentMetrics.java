@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.fleet.metrics;
 
-import dev.fileswarm.agent.service.AbandonedFolder;
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
-import dev.fileswarm.agent.service.GatewayUsage;
-import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.TrafficStatus;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.gateway.GatewayUsage;
+import dev.fileswarm.agent.service.subscription.AbandonedFolder;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.protocol.rollout.State;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;

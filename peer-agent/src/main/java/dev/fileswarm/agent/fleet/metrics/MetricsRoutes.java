@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.fleet.metrics;
 
-import dev.fileswarm.agent.service.AbandonedFolder;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.AbandonedFolder;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

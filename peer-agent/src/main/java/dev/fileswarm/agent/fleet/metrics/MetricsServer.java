@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.metrics;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

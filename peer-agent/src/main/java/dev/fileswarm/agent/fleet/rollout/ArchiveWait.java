@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.fleet.rollout;
 
-import dev.fileswarm.agent.service.RolloutSnapshot;
 import dev.fileswarm.agent.service.RolloutsService.WatchListener;
-import dev.fileswarm.agent.service.SourceProblem;
-import dev.fileswarm.agent.service.WatchRequest;
-import dev.fileswarm.agent.service.WatchResult;
-import dev.fileswarm.agent.tracker.Archive;
-import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
+import dev.fileswarm.agent.service.rollout.SourceProblem;
+import dev.fileswarm.agent.service.rollout.WatchRequest;
+import dev.fileswarm.agent.service.rollout.WatchResult;
+import dev.fileswarm.agent.tracker.artifact.Archive;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

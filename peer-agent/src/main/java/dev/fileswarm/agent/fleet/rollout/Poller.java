@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.fleet.rollout;
 
-import dev.fileswarm.agent.service.WaitLimit;
-import dev.fileswarm.agent.tracker.Rollout;
-import dev.fileswarm.agent.tracker.RolloutWatches;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.service.rollout.WaitLimit;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.presence.RolloutWatches;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

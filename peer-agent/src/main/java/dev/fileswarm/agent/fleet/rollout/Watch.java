@@ -1,16 +1,16 @@
 package dev.fileswarm.agent.fleet.rollout;
 
-import dev.fileswarm.agent.service.Requirement;
-import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.service.RolloutsService.WatchListener;
-import dev.fileswarm.agent.service.SourceProblem;
-import dev.fileswarm.agent.service.WatchRequest;
-import dev.fileswarm.agent.service.WatchResult;
-import dev.fileswarm.agent.tracker.ProblemCode;
-import dev.fileswarm.agent.tracker.Rollout;
-import dev.fileswarm.agent.tracker.Subscriber;
-import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.service.rollout.Requirement;
+import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
+import dev.fileswarm.agent.service.rollout.RolloutSnapshot.Standing;
+import dev.fileswarm.agent.service.rollout.SourceProblem;
+import dev.fileswarm.agent.service.rollout.WatchRequest;
+import dev.fileswarm.agent.service.rollout.WatchResult;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.artifact.Subscriber;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;

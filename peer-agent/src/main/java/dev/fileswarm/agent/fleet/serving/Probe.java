@@ -4,7 +4,7 @@ import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.OutputTail;
 import dev.fileswarm.agent.fleet.hook.ProcessTree;
 import dev.fileswarm.agent.fleet.serving.state.Failure;
-import dev.fileswarm.agent.service.HealthCheck;
+import dev.fileswarm.agent.service.subscription.HealthCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;

@@ -9,7 +9,7 @@ import dev.fileswarm.agent.fleet.serving.state.ServerAction;
 import dev.fileswarm.agent.fleet.serving.state.ServerEvent;
 import dev.fileswarm.agent.fleet.serving.state.ServerState;
 import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
-import dev.fileswarm.agent.service.HealthCheck;
+import dev.fileswarm.agent.service.subscription.HealthCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

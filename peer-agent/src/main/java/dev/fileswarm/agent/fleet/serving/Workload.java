@@ -13,7 +13,7 @@ import dev.fileswarm.agent.fleet.serving.state.ServerState;
 import dev.fileswarm.agent.fleet.serving.state.Verdict;
 import dev.fileswarm.agent.fleet.serving.state.Wait;
 import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.nio.file.Path;

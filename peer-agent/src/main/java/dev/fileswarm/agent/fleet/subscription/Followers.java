@@ -5,7 +5,7 @@ import dev.fileswarm.agent.fleet.subscription.archive.Archiver;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
 import dev.fileswarm.agent.fleet.subscription.follow.Follower;
 import dev.fileswarm.agent.fleet.subscription.worker.FolderWorker;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.name.TagPattern;

@@ -2,13 +2,13 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.service.TrackerProblems;
-import dev.fileswarm.agent.tracker.ProblemCode;
-import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
+import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import java.util.List;
 import java.util.stream.Collectors;
 

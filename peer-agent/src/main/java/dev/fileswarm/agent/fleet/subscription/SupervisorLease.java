@@ -2,7 +2,7 @@ package dev.fileswarm.agent.fleet.subscription;
 
 import dev.fileswarm.agent.base.libc.FolderLock;
 import dev.fileswarm.agent.content.store.PrivateFiles;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.fleet.subscription;
 
-import dev.fileswarm.agent.tracker.Assignment;
-import dev.fileswarm.agent.tracker.FeedEvent;
-import dev.fileswarm.agent.tracker.FeedListener;
+import dev.fileswarm.agent.tracker.artifact.Assignment;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
+import dev.fileswarm.agent.tracker.event.FeedListener;
 import dev.fileswarm.protocol.rollout.Phase;
 
 /** The loops that keep the subscriptions and the tracker in step, and the events that wake them. */

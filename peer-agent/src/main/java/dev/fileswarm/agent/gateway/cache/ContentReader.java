@@ -2,8 +2,8 @@ package dev.fileswarm.agent.gateway.cache;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.base.time.Timers;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.GatewayUsage;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.gateway.GatewayUsage;
 import dev.fileswarm.agent.sharing.download.targets.OnDemandTransfers;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ChunkIndex;

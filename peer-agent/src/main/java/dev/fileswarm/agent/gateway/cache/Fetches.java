@@ -2,8 +2,8 @@ package dev.fileswarm.agent.gateway.cache;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ScopedContent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

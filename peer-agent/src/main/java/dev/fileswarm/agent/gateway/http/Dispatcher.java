@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PrivateFiles;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

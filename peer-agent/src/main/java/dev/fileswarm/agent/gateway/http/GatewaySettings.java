@@ -2,7 +2,7 @@ package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.service.GatewayService;
-import dev.fileswarm.agent.service.MirrorOptions;
+import dev.fileswarm.agent.service.gateway.MirrorOptions;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.net.InetAddress;

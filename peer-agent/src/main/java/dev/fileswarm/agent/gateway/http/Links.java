@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.LinkRequest;
-import dev.fileswarm.agent.service.SignedLink;
-import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.UserInput;
+import dev.fileswarm.agent.service.gateway.LinkRequest;
+import dev.fileswarm.agent.service.gateway.SignedLink;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.time.Duration;

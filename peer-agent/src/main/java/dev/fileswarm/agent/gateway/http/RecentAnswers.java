@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.http;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentException.Kind;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.AgentException.Kind;
+import dev.fileswarm.agent.service.error.ErrorCode;
 
 /** An error that is answered with a given HTTP status. */
 public final class Refusal extends AgentException {

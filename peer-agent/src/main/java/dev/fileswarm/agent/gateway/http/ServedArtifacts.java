@@ -1,18 +1,18 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactTag;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.ResolvedVersion;
-import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.artifact.ArtifactTag;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.artifact.VersionLookup;
 import dev.fileswarm.agent.tracker.ArtifactClient;
-import dev.fileswarm.agent.tracker.Page;
-import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

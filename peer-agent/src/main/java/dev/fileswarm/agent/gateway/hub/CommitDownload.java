@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.content.store.SparseFiles;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
 import dev.fileswarm.agent.sharing.imports.ImportFolder;
 import dev.fileswarm.agent.sharing.imports.ImportListener;

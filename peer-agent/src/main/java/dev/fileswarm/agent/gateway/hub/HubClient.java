@@ -2,7 +2,7 @@ package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

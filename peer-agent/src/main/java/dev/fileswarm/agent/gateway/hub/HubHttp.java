@@ -2,8 +2,8 @@ package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.http.CertificateBundle;
 import dev.fileswarm.agent.sharing.http.ProxyVariables;
 import java.io.IOException;

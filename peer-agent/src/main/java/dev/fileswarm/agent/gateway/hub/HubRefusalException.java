@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import okhttp3.Response;
 
 /** The answer 401, 403 or 404, from the hub or from a proxy before it. */

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 
 /** The client has given up its retries. */
 public final class HubUnavailableException extends AgentException {

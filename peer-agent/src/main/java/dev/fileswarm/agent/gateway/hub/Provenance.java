@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import java.util.Map;
 import java.util.Optional;
 

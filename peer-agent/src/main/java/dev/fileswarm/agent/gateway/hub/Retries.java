@@ -5,7 +5,7 @@ import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.time.Backoff;
 import dev.fileswarm.agent.base.time.Sleeper;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.gateway.hub;
 
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.imports.EarlierImports;
 import dev.fileswarm.agent.sharing.imports.ImportReport;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.gateway.mirror;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.HubRepository;
-import dev.fileswarm.agent.tracker.MirrorRecord;
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 
 /**
  * A file of a mirrored commit.

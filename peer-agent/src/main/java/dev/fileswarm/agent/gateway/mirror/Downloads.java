@@ -6,7 +6,7 @@ import dev.fileswarm.agent.gateway.cache.IncomingFiles;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.tracker.MirrorRecord;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.gateway.mirror;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

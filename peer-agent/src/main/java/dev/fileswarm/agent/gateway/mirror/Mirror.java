@@ -10,7 +10,7 @@ import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Status;
 import dev.fileswarm.agent.peer.transfer.MirrorCalls;
 import dev.fileswarm.agent.peer.wire.MirrorFrame;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.sharing.artifact.MirrorSignatures;
-import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.MirrorRecordClient;
-import dev.fileswarm.agent.tracker.ProblemCode;
-import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerLoop;
-import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.presence.TrackerLoop;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.peer.wire.MirrorFrame;
-import dev.fileswarm.agent.tracker.MirrorRecord;
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

@@ -5,7 +5,7 @@ import dev.fileswarm.agent.gateway.hub.HubRefusalException;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;

@@ -2,11 +2,11 @@ package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.MirrorSignatures;
-import dev.fileswarm.agent.tracker.MirrorRecord;
 import dev.fileswarm.agent.tracker.MirrorRecordClient;
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

@@ -5,7 +5,7 @@ import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.HubRepository;
 import dev.fileswarm.agent.gateway.hub.HubSource;
-import dev.fileswarm.agent.tracker.MirrorRecord;
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 import dev.fileswarm.protocol.content.ContentId;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactFinder;
+import dev.fileswarm.agent.service.artifact.ArtifactFinder;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.ArtifactClient;
-import dev.fileswarm.agent.tracker.ProblemCode;
-import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Strategy;
-import dev.fileswarm.agent.tracker.ReaderList;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.SignedWriters;
-import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
+import dev.fileswarm.agent.tracker.artifact.TagHistory;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Phase;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.sharing.artifact;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.SuccessionClient;

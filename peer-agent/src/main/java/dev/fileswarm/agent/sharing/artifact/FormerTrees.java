@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.protocol.content.Digest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.tracker.SignedSuccession;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.SuccessionClient;
+import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;

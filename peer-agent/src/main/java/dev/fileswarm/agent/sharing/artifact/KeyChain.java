@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Fingerprint;
-import dev.fileswarm.agent.tracker.SignedSuccession;
+import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.tracker.Json;
-import dev.fileswarm.agent.tracker.PeerInfo;
-import dev.fileswarm.agent.tracker.SignedSuccession;
 import dev.fileswarm.agent.tracker.SuccessionClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
+import dev.fileswarm.agent.tracker.http.Json;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.tracker.MirrorRecord;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.Signer;
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;

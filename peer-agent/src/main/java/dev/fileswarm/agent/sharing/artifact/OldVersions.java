@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.peer.transfer.ActiveUpload;
-import dev.fileswarm.agent.service.OldVersion;
-import dev.fileswarm.agent.tracker.Archive;
-import dev.fileswarm.agent.tracker.Page;
-import dev.fileswarm.agent.tracker.SignedTag;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.artifact.Archive;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.Subscriber;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

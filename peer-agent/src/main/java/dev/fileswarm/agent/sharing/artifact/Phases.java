@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Strategy;
-import dev.fileswarm.agent.tracker.Rollout;
 import dev.fileswarm.agent.tracker.RolloutClient;
-import dev.fileswarm.agent.tracker.SignedTag;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.Reference;
 
 /** Finds out how far the rollout of a move is. Asks the tracker only if the move has a strategy. Thread-safe. */

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.SignedWriters;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

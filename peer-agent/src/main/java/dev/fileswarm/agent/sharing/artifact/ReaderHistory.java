@@ -2,8 +2,8 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.tracker.ArtifactClient;
-import dev.fileswarm.agent.tracker.ReaderList;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.Grant;
 import java.io.UncheckedIOException;

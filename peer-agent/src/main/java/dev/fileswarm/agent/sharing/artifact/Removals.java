@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.peer.transfer.ActiveUpload;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.OldVersion;
-import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.OldVersion;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.tracker.MirrorRecord;
-import dev.fileswarm.agent.tracker.SignedSuccession;
-import dev.fileswarm.agent.tracker.SignedTag;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.Signer;
+import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
+import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Payloads;
 import dev.fileswarm.protocol.signing.PeerKey;

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.Reference;
 

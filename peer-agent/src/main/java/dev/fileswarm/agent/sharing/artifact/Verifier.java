@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.text.Printable;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.ArtifactWriter;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.tracker.SignedTag;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

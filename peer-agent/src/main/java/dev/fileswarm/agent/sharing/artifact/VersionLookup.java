@@ -1,17 +1,17 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactTag;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.ResolvedVersion;
-import dev.fileswarm.agent.service.TrackerProblems;
-import dev.fileswarm.agent.tracker.ProblemCode;
-import dev.fileswarm.agent.tracker.SignedTag;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.agent.service.artifact.ArtifactTag;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

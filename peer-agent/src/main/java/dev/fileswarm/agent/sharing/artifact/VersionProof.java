@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.Signer;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactWriter;
-import dev.fileswarm.agent.service.TrackerProblems;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;

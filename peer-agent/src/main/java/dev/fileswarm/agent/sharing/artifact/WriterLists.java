@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactWriter;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.ArtifactClient;
-import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;

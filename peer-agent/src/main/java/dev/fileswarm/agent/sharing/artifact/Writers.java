@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactWriter;
-import dev.fileswarm.agent.service.WriterChange;
-import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.artifact.WriterChange;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;

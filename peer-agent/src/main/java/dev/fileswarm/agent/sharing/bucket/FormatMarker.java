@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.ColdObjectException;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
-import dev.fileswarm.agent.tracker.Json;
+import dev.fileswarm.agent.tracker.http.Json;
 import java.util.Optional;
 
 /** The object that states the format of a prefix. */

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
 import dev.fileswarm.agent.sharing.s3.ColdObjectException;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;

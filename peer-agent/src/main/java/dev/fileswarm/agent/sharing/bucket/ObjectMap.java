@@ -5,7 +5,7 @@ import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.hash.MerkleBuilder;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.sharing.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.content.hash.StreamHasher;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.ColdObjectException;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.protocol.content.ContentId;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.bucket;
 
-import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.bucket;
 
 import dev.fileswarm.agent.content.tree.TreeId;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.TreeRequest;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.SignedWriters;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;

@@ -2,13 +2,13 @@ package dev.fileswarm.agent.sharing.connectivity;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.tracker.Lease;
 import dev.fileswarm.agent.tracker.MemberClient;
-import dev.fileswarm.agent.tracker.PeerEndpoint;
-import dev.fileswarm.agent.tracker.PresenceListener;
-import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.machine.Lease;
+import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
+import dev.fileswarm.agent.tracker.machine.Session;
+import dev.fileswarm.agent.tracker.presence.PresenceListener;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.net.Inet6Address;

@@ -5,7 +5,7 @@ import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transfer.PeerUnavailableException;
 import dev.fileswarm.agent.peer.wire.CloseReason;
-import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import org.slf4j.Logger;

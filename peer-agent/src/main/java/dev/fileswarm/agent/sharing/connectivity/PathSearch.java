@@ -2,9 +2,9 @@ package dev.fileswarm.agent.sharing.connectivity;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.service.ConnectivityService.Paths;
-import dev.fileswarm.agent.tracker.PeerInfo;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

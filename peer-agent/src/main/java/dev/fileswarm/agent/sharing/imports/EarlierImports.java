@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.imports;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
-import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.imports;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.event.AgentListener;
 
 /** Follows an import: first the download, then the events of the push. Called from several threads. */
 public interface ImportListener extends AgentListener {

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.imports;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.sharing.offer;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.Spellings;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.ArrayList;

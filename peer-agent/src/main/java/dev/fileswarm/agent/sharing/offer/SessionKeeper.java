@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.offer;
 
-import dev.fileswarm.agent.tracker.Lease;
-import dev.fileswarm.agent.tracker.Session;
+import dev.fileswarm.agent.tracker.machine.Lease;
+import dev.fileswarm.agent.tracker.machine.Session;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -2,13 +2,13 @@ package dev.fileswarm.agent.sharing.offer;
 
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
-import dev.fileswarm.agent.service.Notice;
+import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
-import dev.fileswarm.agent.tracker.Announcer;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.presence.Announcer;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;

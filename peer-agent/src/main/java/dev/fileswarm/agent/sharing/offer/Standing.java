@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.sharing.offer;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.Notice;
+import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.people.BanList;
-import dev.fileswarm.agent.tracker.Lease;
-import dev.fileswarm.agent.tracker.PresenceListener;
-import dev.fileswarm.agent.tracker.Session;
-import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.machine.Lease;
+import dev.fileswarm.agent.tracker.machine.Session;
+import dev.fileswarm.agent.tracker.presence.PresenceListener;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.tracker.Ban;
-import dev.fileswarm.agent.tracker.Page;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.http.Page;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.machine.Ban;
 import dev.fileswarm.protocol.name.PeerName;
 import java.util.HashSet;
 import java.util.List;

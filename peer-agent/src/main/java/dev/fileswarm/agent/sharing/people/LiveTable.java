@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.people;
 
-import dev.fileswarm.agent.service.FileRow;
-import dev.fileswarm.agent.service.Notice;
-import dev.fileswarm.agent.tracker.FeedEvent;
-import dev.fileswarm.agent.tracker.Offer;
-import dev.fileswarm.agent.tracker.PeerEndpoint;
-import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.offer.FileRow;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
+import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
+import dev.fileswarm.agent.tracker.offer.Offer;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayList;

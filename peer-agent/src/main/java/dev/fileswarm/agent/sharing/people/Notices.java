@@ -2,9 +2,9 @@ package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.service.Notice;
-import dev.fileswarm.agent.service.NoticeEntry;
-import dev.fileswarm.agent.service.NoticeListener;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.event.NoticeEntry;
+import dev.fileswarm.agent.service.event.NoticeListener;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;

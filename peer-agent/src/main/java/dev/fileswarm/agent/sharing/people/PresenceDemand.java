@@ -2,8 +2,8 @@ package dev.fileswarm.agent.sharing.people;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.tracker.Lease;
-import dev.fileswarm.agent.tracker.PresenceListener;
+import dev.fileswarm.agent.tracker.machine.Lease;
+import dev.fileswarm.agent.tracker.presence.PresenceListener;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
-import dev.fileswarm.agent.service.FileRow;
-import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.agent.service.offer.FileRow;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,15 +1,15 @@
 package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.peer.transfer.PoolListener;
-import dev.fileswarm.agent.service.Notice;
-import dev.fileswarm.agent.tracker.FeedEvent;
-import dev.fileswarm.agent.tracker.FeedListener;
-import dev.fileswarm.agent.tracker.Lease;
-import dev.fileswarm.agent.tracker.PresenceListener;
-import dev.fileswarm.agent.tracker.RetryListener;
-import dev.fileswarm.agent.tracker.Session;
-import dev.fileswarm.agent.tracker.TrackerException;
-import dev.fileswarm.agent.tracker.TrackerUnreachableException;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
+import dev.fileswarm.agent.tracker.event.FeedListener;
+import dev.fileswarm.agent.tracker.http.RetryListener;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
+import dev.fileswarm.agent.tracker.machine.Lease;
+import dev.fileswarm.agent.tracker.machine.Session;
+import dev.fileswarm.agent.tracker.presence.PresenceListener;
 import dev.fileswarm.protocol.name.PeerName;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;

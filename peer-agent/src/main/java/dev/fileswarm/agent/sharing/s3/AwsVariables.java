@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.s3;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.s3;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 
 /** An object exists, but the store has moved it to a class that cannot be read without a restore. */
 public final class ColdObjectException extends AgentException {

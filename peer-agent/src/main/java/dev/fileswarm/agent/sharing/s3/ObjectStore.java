@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.s3;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.Blocked;
-import dev.fileswarm.agent.service.BroadcastReport;
-import dev.fileswarm.agent.service.FileRow;
-import dev.fileswarm.agent.service.FileTable;
-import dev.fileswarm.agent.service.Notice;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.offer.FileRow;
+import dev.fileswarm.agent.service.offer.FileTable;
+import dev.fileswarm.agent.service.people.Blocked;
+import dev.fileswarm.agent.service.people.BroadcastReport;
 import dev.fileswarm.agent.sharing.people.Notices;
 import dev.fileswarm.agent.sharing.people.TableFile;
 import dev.fileswarm.agent.tracker.FakeTracker;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.rollout.State;
 import java.util.EnumSet;

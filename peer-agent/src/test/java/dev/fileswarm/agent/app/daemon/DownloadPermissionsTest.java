@@ -3,10 +3,10 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.Umask;
-import dev.fileswarm.agent.service.DownloadStatus;
-import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.FetchTarget;
-import dev.fileswarm.agent.service.Notice;
-import dev.fileswarm.agent.service.OfferRequest;
-import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.offer.OfferRequest;
+import dev.fileswarm.agent.service.offer.Share;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

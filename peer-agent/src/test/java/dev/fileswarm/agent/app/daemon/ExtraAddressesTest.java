@@ -3,14 +3,14 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.tracker.RetryListener;
-import dev.fileswarm.agent.tracker.Session;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TestSigner;
-import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.RetryListener;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.net.InetAddress;

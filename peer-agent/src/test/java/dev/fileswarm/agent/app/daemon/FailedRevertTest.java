@@ -3,7 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.Strategy;
-import dev.fileswarm.agent.service.RolloutRequest;
+import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;

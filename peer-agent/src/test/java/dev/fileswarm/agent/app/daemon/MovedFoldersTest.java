@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.Subscription;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.util.List;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.service.PushReport;
-import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.service.SubscriptionStatus;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.agent.tracker.FakeAssignments;
 import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.Folders;
-import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import dev.fileswarm.protocol.rollout.State;

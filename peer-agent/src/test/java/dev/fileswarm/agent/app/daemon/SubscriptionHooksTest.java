@@ -3,7 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;

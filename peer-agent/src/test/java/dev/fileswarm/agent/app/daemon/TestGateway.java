@@ -4,7 +4,7 @@ import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.http.GatewaySettings;
 import dev.fileswarm.agent.gateway.http.TlsFiles;
 import dev.fileswarm.agent.service.GatewayService;
-import dev.fileswarm.agent.service.MirrorOptions;
+import dev.fileswarm.agent.service.gateway.MirrorOptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;

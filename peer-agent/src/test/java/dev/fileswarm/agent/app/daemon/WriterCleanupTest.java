@@ -3,8 +3,8 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.service.PushReport;
-import dev.fileswarm.agent.service.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.nio.file.Files;
 import java.nio.file.Path;

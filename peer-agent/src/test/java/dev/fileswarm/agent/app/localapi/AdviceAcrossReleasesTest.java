@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.RecordFields;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.Notice;
-import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.subscription.SubscriberProgress;
 import org.junit.jupiter.api.Test;
 
 /** Release 0.3.0 has the same revision of the local API, and knows advice only as text. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadsService;
-import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.fileswarm.agent.app.localapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Mutations;
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.offer.Share;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

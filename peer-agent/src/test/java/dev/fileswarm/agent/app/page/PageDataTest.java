@@ -7,7 +7,7 @@ import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.AgentMonitor;
-import dev.fileswarm.agent.service.ChatMessage;
+import dev.fileswarm.agent.service.people.ChatMessage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.fileswarm.agent.app.localapi.StubAgent;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.download.FetchReport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

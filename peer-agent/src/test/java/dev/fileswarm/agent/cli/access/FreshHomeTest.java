@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ import dev.fileswarm.agent.app.localapi.LocalApi;
 import dev.fileswarm.agent.app.localapi.StubAgent;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.service.DiskProblems;
+import dev.fileswarm.agent.service.error.DiskProblems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

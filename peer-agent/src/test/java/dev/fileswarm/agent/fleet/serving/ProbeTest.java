@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.Processes;
 import dev.fileswarm.agent.fleet.serving.state.Failure;
-import dev.fileswarm.agent.service.HealthCheck;
+import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.protocol.name.Reference;
 import java.net.URI;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.sharing.artifact.ArtifactHandover.TagAction;
 import dev.fileswarm.agent.sharing.artifact.ArtifactHandover.TagPlan;
-import dev.fileswarm.agent.tracker.Json;
-import dev.fileswarm.agent.tracker.SignedVersion;
-import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.SuccessionClient;
-import dev.fileswarm.agent.tracker.TagHistory;
 import dev.fileswarm.agent.tracker.TestSigner;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
+import dev.fileswarm.agent.tracker.artifact.TagHistory;
+import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

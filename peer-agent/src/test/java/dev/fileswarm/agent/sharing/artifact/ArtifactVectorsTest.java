@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.fileswarm.agent.tracker.ArtifactClient;
-import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.tracker.SignedTag;
-import dev.fileswarm.agent.tracker.SignedWriters;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TestSigner;
-import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
+import dev.fileswarm.agent.tracker.artifact.SignedWriters;
+import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

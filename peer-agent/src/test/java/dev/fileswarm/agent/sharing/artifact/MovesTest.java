@@ -4,10 +4,10 @@ import static dev.fileswarm.agent.sharing.artifact.ArtifactAgents.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.Strategy;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentException.Kind;
-import dev.fileswarm.agent.service.PublishedVersion;
-import dev.fileswarm.agent.service.ResolvedVersion;
+import dev.fileswarm.agent.service.artifact.PublishedVersion;
+import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.AgentException.Kind;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import dev.fileswarm.protocol.name.Reference;

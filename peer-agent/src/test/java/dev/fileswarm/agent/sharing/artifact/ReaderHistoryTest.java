@@ -2,7 +2,7 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.tracker.ReaderList;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static dev.fileswarm.agent.sharing.s3.MockS3.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.service.BucketAccess;
+import dev.fileswarm.agent.service.subscription.BucketAccess;
 import dev.fileswarm.agent.sharing.s3.MockS3;
 import java.io.IOException;
 import java.nio.file.Path;

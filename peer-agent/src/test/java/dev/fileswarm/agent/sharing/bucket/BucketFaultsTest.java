@@ -3,8 +3,8 @@ package dev.fileswarm.agent.sharing.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.sharing.s3.ObjectStore.Storage;

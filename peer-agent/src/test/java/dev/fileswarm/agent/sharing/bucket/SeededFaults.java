@@ -2,7 +2,7 @@ package dev.fileswarm.agent.sharing.bucket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;

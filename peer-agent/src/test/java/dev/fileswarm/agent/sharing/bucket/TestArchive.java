@@ -2,7 +2,7 @@ package dev.fileswarm.agent.sharing.bucket;
 
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.sharing.connectivity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.tracker.PeerEndpoint;
+import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
 import java.net.InetAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;

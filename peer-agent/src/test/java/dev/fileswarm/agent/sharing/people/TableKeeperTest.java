@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transfer.Await;
-import dev.fileswarm.agent.tracker.CallPolicy;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.agent.tracker.FeedEvent;
-import dev.fileswarm.agent.tracker.RetryListener;
-import dev.fileswarm.agent.tracker.TrackerAddress;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.event.FeedEvent;
+import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.RetryListener;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.UncheckedIOException;

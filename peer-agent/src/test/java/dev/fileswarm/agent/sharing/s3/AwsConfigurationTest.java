@@ -7,7 +7,7 @@ import static dev.fileswarm.agent.sharing.s3.MockS3.header;
 import static dev.fileswarm.agent.sharing.s3.MockS3.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.tracker.Json;
+import dev.fileswarm.agent.tracker.http.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

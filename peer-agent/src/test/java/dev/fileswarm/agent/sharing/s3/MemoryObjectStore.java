@@ -2,8 +2,8 @@ package dev.fileswarm.agent.sharing.s3;
 
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;

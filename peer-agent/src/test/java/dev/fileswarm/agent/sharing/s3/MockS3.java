@@ -3,7 +3,7 @@ package dev.fileswarm.agent.sharing.s3;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.s3;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -11,7 +11,7 @@ import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.sharing.artifact.KeyChains;
-import dev.fileswarm.agent.tracker.PeerInfo;
+import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;

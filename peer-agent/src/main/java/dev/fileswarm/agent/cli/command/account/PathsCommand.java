@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

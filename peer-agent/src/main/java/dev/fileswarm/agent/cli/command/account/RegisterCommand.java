@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.account;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import picocli.CommandLine;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.command.admin;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.tracker.TrackerProblemException;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;

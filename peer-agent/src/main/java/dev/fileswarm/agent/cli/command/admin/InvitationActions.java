@@ -5,7 +5,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.tracker.Invitation;
+import dev.fileswarm.agent.tracker.machine.Invitation;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.admin;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.tracker.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import dev.fileswarm.agent.cli.demo.Demo;
 import dev.fileswarm.agent.cli.demo.DemoFailure;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;

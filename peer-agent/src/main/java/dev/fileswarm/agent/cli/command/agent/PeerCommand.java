@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.Agent;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 
 /** Work with an agent that is interrupted when somebody stops the agent: hashing a large folder takes hours. */

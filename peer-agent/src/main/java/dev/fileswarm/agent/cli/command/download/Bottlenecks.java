@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.Bound;
-import dev.fileswarm.agent.service.WhyReport;
+import dev.fileswarm.agent.service.download.Bound;
+import dev.fileswarm.agent.service.download.WhyReport;
 import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import java.util.Locale;

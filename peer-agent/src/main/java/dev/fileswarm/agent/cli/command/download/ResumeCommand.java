@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine;

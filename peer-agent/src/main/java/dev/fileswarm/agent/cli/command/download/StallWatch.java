@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.FetchHandle;
+import dev.fileswarm.agent.service.download.FetchHandle;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.protocol.rollout.State;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.StandardOutput;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.FetchReport;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentListener;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 

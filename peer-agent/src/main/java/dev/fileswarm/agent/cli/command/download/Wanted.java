@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.cli.access.AgentClient;
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;

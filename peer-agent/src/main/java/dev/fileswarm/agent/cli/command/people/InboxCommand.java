@@ -2,10 +2,10 @@ package dev.fileswarm.agent.cli.command.people;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.Notice;
-import dev.fileswarm.agent.service.NoticeEntry;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.event.NoticeEntry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

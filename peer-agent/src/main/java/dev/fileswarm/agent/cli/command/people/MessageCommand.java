@@ -4,7 +4,7 @@ import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.TextArguments;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

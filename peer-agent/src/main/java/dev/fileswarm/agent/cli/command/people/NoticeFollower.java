@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.people;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.NoticeEntry;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.NoticeEntry;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.people;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
-import dev.fileswarm.agent.service.Requirement;
-import dev.fileswarm.agent.service.WaitLimit;
+import dev.fileswarm.agent.service.rollout.Requirement;
+import dev.fileswarm.agent.service.rollout.WaitLimit;
 import java.util.OptionalLong;
 
 /**

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Mixin;

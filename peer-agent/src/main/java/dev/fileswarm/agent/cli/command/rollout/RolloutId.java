@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.VersionText;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.tracker.Rollout;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

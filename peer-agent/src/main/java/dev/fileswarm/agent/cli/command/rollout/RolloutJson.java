@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.cli.output.RecordFields;
-import dev.fileswarm.agent.service.RolloutSnapshot;
-import dev.fileswarm.agent.service.RolloutSnapshot.Standing;
-import dev.fileswarm.agent.tracker.Rollout;
-import dev.fileswarm.agent.tracker.Subscriber;
+import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
+import dev.fileswarm.agent.service.rollout.RolloutSnapshot.Standing;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
+import dev.fileswarm.agent.tracker.artifact.Subscriber;
 import dev.fileswarm.protocol.rollout.Attachments;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Times;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.rollout.MoveAttributes;
 import java.io.IOException;
 import java.time.Duration;

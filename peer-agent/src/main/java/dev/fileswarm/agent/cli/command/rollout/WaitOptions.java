@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.command.rollout;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Times;
-import dev.fileswarm.agent.service.Requirement;
-import dev.fileswarm.agent.service.WaitLimit;
+import dev.fileswarm.agent.service.rollout.Requirement;
+import dev.fileswarm.agent.service.rollout.WaitLimit;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;

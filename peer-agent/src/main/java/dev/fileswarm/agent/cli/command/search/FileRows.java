@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.search;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.service.FileRow;
+import dev.fileswarm.agent.service.offer.FileRow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
-import dev.fileswarm.agent.tracker.Holder;
-import dev.fileswarm.agent.tracker.Holders;
-import dev.fileswarm.agent.tracker.PeerEndpoint;
+import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
+import dev.fileswarm.agent.tracker.offer.Holder;
+import dev.fileswarm.agent.tracker.offer.Holders;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import java.util.LinkedHashMap;
 import java.util.List;

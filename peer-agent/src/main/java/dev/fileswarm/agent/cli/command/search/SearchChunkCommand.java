@@ -4,7 +4,7 @@ import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.ChunkNumbers;
-import dev.fileswarm.agent.tracker.Holders;
+import dev.fileswarm.agent.tracker.offer.Holders;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;

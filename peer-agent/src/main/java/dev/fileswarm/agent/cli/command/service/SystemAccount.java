@@ -8,7 +8,7 @@ import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubToken;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.s3.AwsVariables;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.access.Invocation;
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.access.Invocation;
-import dev.fileswarm.agent.service.AgentException;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.DownloadStatus;
-import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
 import dev.fileswarm.agent.sharing.offer.StoredShares;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;

@@ -12,7 +12,7 @@ import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;

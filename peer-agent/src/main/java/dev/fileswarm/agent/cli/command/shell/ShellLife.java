@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.shell;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.shell.ShellConsole;
-import dev.fileswarm.agent.service.Notice;
+import dev.fileswarm.agent.service.event.Notice;
 import java.io.PrintStream;
 import java.util.List;
 

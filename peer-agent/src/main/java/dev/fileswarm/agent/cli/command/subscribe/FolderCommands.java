@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
-import dev.fileswarm.agent.service.HealthCheck;
-import dev.fileswarm.agent.service.ServerCommand;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.subscription.HealthCheck;
+import dev.fileswarm.agent.service.subscription.ServerCommand;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import java.util.Objects;
 
 /** Makes the commands of an attached server run as they would under the agent: in the subscribed folder, and on its {@code current}. */

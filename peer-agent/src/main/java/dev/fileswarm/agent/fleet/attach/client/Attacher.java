@@ -11,7 +11,7 @@ import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.serving.Workload;
 import dev.fileswarm.agent.fleet.serving.state.Verdict;
 import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;

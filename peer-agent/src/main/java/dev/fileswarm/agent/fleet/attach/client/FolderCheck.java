@@ -2,8 +2,8 @@ package dev.fileswarm.agent.fleet.attach.client;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.UncheckedIOException;

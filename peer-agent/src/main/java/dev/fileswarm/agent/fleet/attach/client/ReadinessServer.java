@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.attach.client;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.BooleanSupplier;

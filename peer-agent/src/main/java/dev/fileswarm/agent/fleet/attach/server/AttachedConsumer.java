@@ -3,7 +3,7 @@ package dev.fileswarm.agent.fleet.attach.server;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.fleet.hook.SecretMask;
-import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.subscription.Attachment;
 import dev.fileswarm.protocol.rollout.Health;
 import java.net.ProtocolException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.attach.server;
 
 import dev.fileswarm.agent.content.store.PrivateFiles;
-import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.subscription.Attachment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.attach.server;
 
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.subscription.Attachment;
 import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import java.util.ArrayList;

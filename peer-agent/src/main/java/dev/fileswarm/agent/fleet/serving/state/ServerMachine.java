@@ -4,7 +4,7 @@ import dev.fileswarm.agent.base.time.Backoff;
 import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.serving.state.ServerState.Served;
-import dev.fileswarm.agent.service.ServerCommand;
+import dev.fileswarm.agent.service.subscription.ServerCommand;
 import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.serving.state;
 
-import dev.fileswarm.agent.service.HealthCheck;
-import dev.fileswarm.agent.service.ServerCommand;
+import dev.fileswarm.agent.service.subscription.HealthCheck;
+import dev.fileswarm.agent.service.subscription.ServerCommand;
 import org.jspecify.annotations.Nullable;
 
 /**

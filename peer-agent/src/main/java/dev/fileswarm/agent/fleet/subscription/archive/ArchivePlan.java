@@ -2,10 +2,10 @@ package dev.fileswarm.agent.fleet.subscription.archive;
 
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.fleet.subscription.worker.FolderWorker;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.Subscription;
-import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.tracker.artifact.TagHistory;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
-import dev.fileswarm.agent.service.AbandonedFolder;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.FolderSettings;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.AbandonedFolder;
+import dev.fileswarm.agent.service.subscription.FolderSettings;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.Status;
-import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.subscription.SubscriberProgress;
 import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.time.Duration;

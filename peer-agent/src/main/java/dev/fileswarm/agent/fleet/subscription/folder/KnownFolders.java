@@ -2,8 +2,8 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.content.store.PrivateFiles;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.UncheckedIOException;

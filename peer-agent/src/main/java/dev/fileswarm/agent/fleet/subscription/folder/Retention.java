@@ -5,7 +5,7 @@ import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.hook.Processes;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
-import dev.fileswarm.agent.service.SubscriptionStatus.Leftover;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus.Leftover;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import dev.fileswarm.agent.sharing.download.job.JobManager;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
-import dev.fileswarm.agent.tracker.Announcer;
+import dev.fileswarm.agent.tracker.presence.Announcer;
 
 /** The parts of the agent through which subscriptions download, find and stop serving trees. */
 public record TreeAccess(

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.FetchHandle;
-import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.StepMeter;
-import dev.fileswarm.agent.service.SubscriberProgress;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.FetchHandle;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.StepMeter;
+import dev.fileswarm.agent.service.subscription.SubscriberProgress;
 import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.subscription.Attachment;
 import dev.fileswarm.protocol.rollout.Health;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

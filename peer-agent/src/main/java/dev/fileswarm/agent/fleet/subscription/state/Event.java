@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.agent.tracker.artifact.TagHistory;
 import dev.fileswarm.protocol.rollout.Health;
 import org.jspecify.annotations.Nullable;
 

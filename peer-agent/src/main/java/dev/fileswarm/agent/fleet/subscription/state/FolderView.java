@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.tracker.Assignment;
-import dev.fileswarm.agent.tracker.SignedTag;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.tracker.artifact.Assignment;
+import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.MoveAttributes;
 import dev.fileswarm.protocol.rollout.Phase;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.service.HealthCheck;
-import dev.fileswarm.agent.service.ServerCommand;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.subscription.HealthCheck;
+import dev.fileswarm.agent.service.subscription.ServerCommand;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.name.Reference;
 import java.util.Objects;
 

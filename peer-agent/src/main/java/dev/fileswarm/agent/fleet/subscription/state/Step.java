@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Switch;
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 
 /** What a subscriber is doing. {@link SubscriberMachine} describes the steps and their order. */
 public sealed interface Step {

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.tracker.TagHistory;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.tracker.artifact.TagHistory;
 import dev.fileswarm.protocol.rollout.Phase;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

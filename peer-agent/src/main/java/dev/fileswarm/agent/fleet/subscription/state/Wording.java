@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.Report;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.fleet.subscription.worker;
 
-import dev.fileswarm.agent.service.Attachment;
-import dev.fileswarm.agent.service.SubscriberProgress;
-import dev.fileswarm.agent.service.SubscriptionStatus;
+import dev.fileswarm.agent.service.subscription.Attachment;
+import dev.fileswarm.agent.service.subscription.SubscriberProgress;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.protocol.rollout.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

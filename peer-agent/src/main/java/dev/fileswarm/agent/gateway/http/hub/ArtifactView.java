@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
 import dev.fileswarm.agent.gateway.http.ServedArtifacts;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactTag;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.ResolvedVersion;
-import dev.fileswarm.agent.tracker.ProblemCode;
+import dev.fileswarm.agent.service.artifact.ArtifactTag;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;

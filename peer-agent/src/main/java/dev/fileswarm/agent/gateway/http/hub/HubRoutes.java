@@ -10,7 +10,7 @@ import dev.fileswarm.agent.gateway.http.Route;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.mirror.MirrorException;
 import dev.fileswarm.agent.gateway.mirror.Mirrors;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import dev.fileswarm.agent.gateway.http.OpenTree;
 import dev.fileswarm.agent.gateway.hub.CommitListing;
 import dev.fileswarm.agent.gateway.hub.ListingCache;
 import dev.fileswarm.agent.gateway.hub.OmittedFiles;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.util.Optional;
 

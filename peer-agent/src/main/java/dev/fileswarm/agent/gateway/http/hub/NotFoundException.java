@@ -3,7 +3,7 @@ package dev.fileswarm.agent.gateway.http.hub;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.hub.Provenance;
 import dev.fileswarm.agent.gateway.mirror.MirrorException;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.util.List;
 import java.util.regex.Pattern;

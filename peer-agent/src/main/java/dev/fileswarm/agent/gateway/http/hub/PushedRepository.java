@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
 import dev.fileswarm.agent.gateway.hub.HubSource;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.gateway.http.hub;
 import dev.fileswarm.agent.gateway.http.ServedArtifacts;
 import dev.fileswarm.agent.gateway.hub.HubRepository;
 import dev.fileswarm.agent.gateway.hub.HubSource;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.gateway.http.hub;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.hub.Provenance;
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import java.util.HexFormat;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.mirror.MirroredCommit;
 import dev.fileswarm.agent.gateway.mirror.MirroredFile;
 import dev.fileswarm.agent.gateway.mirror.Mirrors;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.FetchReport;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;

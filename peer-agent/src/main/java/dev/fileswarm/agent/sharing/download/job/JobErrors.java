@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;
 import java.util.List;
 import java.util.stream.Collectors;

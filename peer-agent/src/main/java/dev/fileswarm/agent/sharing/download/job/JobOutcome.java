@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.download.job;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.download.job;
 
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

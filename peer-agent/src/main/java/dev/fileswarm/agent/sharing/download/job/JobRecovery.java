@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.download.job;
 
-import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;

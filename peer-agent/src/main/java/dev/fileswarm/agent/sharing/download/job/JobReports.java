@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.download.job;
 
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.sharing.download.targets.FetchReporter;
 import dev.fileswarm.agent.swarm.diagnosis.Diagnosis;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;

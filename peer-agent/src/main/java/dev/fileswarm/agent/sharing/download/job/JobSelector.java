@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.content.store.Spellings;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

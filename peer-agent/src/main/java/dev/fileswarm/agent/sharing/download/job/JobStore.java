@@ -2,7 +2,7 @@ package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.DownloadEntry;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

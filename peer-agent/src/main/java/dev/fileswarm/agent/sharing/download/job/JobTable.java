@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

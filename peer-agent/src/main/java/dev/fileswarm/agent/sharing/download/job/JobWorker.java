@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.DiskProblems;
-import dev.fileswarm.agent.service.FetchReport;
-import dev.fileswarm.agent.service.StepMeter;
+import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.StepMeter;
 import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.sharing.download.targets.JobControl;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;

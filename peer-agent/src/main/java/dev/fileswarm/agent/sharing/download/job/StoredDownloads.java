@@ -2,11 +2,11 @@ package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.DiskProblems;
-import dev.fileswarm.agent.service.DownloadStatus;
 import dev.fileswarm.agent.service.DownloadsService;
-import dev.fileswarm.agent.service.WhyReport;
+import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.download.WhyReport;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;

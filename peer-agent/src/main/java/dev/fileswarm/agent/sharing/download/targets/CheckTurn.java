@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.event.AgentListener;
 import java.util.concurrent.CancellationException;
 
 /**

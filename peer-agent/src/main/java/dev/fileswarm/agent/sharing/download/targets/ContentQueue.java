@@ -2,10 +2,10 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;

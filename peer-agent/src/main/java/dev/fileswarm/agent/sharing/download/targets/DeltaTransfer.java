@@ -2,8 +2,8 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.delta.BaseContent;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;

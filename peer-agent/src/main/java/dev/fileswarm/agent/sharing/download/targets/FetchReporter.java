@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.store.PartFile;
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.PeerShare;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.PeerShare;
 import dev.fileswarm.agent.swarm.download.engine.BlameList;
 import dev.fileswarm.agent.swarm.download.engine.DownloadListener;
 import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;

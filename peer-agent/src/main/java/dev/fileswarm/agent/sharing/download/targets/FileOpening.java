@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.DiskProblems;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

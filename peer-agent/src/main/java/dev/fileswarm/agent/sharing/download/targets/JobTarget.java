@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.store.DiskReserve;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.AgentListener;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.selection.Demand;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.AgentListener;
-import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;

@@ -13,7 +13,7 @@ public final class Patience {
     private long gainedNanos;
     private long receivedBytes = -1;
 
-    /** @param seconds as of {@link dev.fileswarm.agent.service.FetchOptions}; null for ever */
+    /** @param seconds as of {@link dev.fileswarm.agent.service.download.FetchOptions}; null for ever */
     public Patience(Long seconds) {
         this.longest = seconds == null ? null : Duration.ofSeconds(seconds);
     }

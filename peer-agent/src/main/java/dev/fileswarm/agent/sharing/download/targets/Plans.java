@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.store.PartFile;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.UserInput;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;

@@ -9,7 +9,7 @@ import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.peer.delta.BaseContent;
-import dev.fileswarm.agent.service.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFile;

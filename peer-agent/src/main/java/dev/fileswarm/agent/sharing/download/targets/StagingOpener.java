@@ -8,8 +8,8 @@ import dev.fileswarm.agent.content.tree.staging.LinkPlan;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
 import dev.fileswarm.agent.content.tree.staging.TreeSelection;
 import dev.fileswarm.agent.content.tree.staging.UntouchedFiles;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

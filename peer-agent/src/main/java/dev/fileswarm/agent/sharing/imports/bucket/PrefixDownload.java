@@ -2,7 +2,7 @@ package dev.fileswarm.agent.sharing.imports.bucket;
 
 import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.http.ParallelRequests;
 import dev.fileswarm.agent.sharing.imports.ImportFolder;
 import dev.fileswarm.agent.sharing.imports.ImportListener;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.AwsVariables;
 import java.net.URI;
 import java.nio.file.Files;

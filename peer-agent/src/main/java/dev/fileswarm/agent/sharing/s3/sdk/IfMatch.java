@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.sdk.S3Errors.Action;
 import java.util.List;
 import software.amazon.awssdk.services.s3.model.S3Exception;

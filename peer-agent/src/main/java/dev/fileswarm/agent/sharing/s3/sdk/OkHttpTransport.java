@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.http.CertificateBundle;
 import dev.fileswarm.agent.sharing.http.ProxyVariables;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
 import dev.fileswarm.agent.base.model.BucketPath;
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.s3.sdk.S3Errors.Action;
 import java.io.EOFException;
 import java.io.IOException;

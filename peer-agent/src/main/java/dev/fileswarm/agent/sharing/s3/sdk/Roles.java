@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

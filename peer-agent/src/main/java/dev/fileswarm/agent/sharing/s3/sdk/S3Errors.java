@@ -2,8 +2,8 @@ package dev.fileswarm.agent.sharing.s3.sdk;
 
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.AwsVariables;
 import dev.fileswarm.agent.sharing.s3.ColdObjectException;
 import java.io.IOException;

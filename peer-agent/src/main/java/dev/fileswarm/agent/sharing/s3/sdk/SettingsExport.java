@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
-import dev.fileswarm.agent.service.AgentException;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.s3.AwsVariables;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.tracker.Json;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.http.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

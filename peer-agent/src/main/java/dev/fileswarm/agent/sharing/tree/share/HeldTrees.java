@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.signing.Scope;

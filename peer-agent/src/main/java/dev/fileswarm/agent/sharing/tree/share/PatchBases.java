@@ -2,9 +2,9 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.TreeIndex;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.PushTarget;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
 import java.io.Closeable;

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.content.tree.TreeMetadata;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
-import dev.fileswarm.agent.service.Notice;
-import dev.fileswarm.agent.service.Share;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.agent.swarm.library.Library;

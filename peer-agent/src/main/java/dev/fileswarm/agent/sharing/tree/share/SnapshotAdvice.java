@@ -8,7 +8,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.service.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.PushRequest;
-import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.peer.transfer.ActiveUpload;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.OldVersion;
-import dev.fileswarm.agent.service.PruneReport;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.OldVersion;
+import dev.fileswarm.agent.service.artifact.PruneReport;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.artifact.Removals;
-import dev.fileswarm.agent.tracker.SignedVersion;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.List;

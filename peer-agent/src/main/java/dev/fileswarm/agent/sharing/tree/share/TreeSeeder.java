@@ -13,7 +13,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BlockHashRepair;
-import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.tracker.RemovedVersions;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.TrackerException;
+import dev.fileswarm.agent.tracker.artifact.RemovedVersions;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.tracker.Machine;
+import dev.fileswarm.agent.tracker.machine.Machine;
 import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.State;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package dev.fileswarm.agent.cli.command.download;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.Bound;
-import dev.fileswarm.agent.service.WhyReport;
+import dev.fileswarm.agent.service.download.Bound;
+import dev.fileswarm.agent.service.download.WhyReport;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;

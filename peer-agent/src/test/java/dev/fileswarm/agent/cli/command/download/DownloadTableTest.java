@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
-import dev.fileswarm.agent.service.DownloadStatus;
+import dev.fileswarm.agent.service.download.DownloadStatus;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.cli.command.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.FetchReport;
+import dev.fileswarm.agent.service.download.FetchReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

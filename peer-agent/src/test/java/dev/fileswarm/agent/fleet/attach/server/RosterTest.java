@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
-import dev.fileswarm.agent.service.Attachment;
+import dev.fileswarm.agent.service.subscription.Attachment;
 import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.net.ProtocolException;

@@ -3,8 +3,8 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.ErrorCode;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 class ReasonsTest {

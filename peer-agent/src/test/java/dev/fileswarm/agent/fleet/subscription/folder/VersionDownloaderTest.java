@@ -3,9 +3,9 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.daemon.TreeAgents;
-import dev.fileswarm.agent.service.AgentEvent;
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.FetchOptions;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;

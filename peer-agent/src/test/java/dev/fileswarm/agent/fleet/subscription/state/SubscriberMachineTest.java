@@ -3,9 +3,9 @@ package dev.fileswarm.agent.fleet.subscription.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.fileswarm.agent.service.ArtifactVersion;
-import dev.fileswarm.agent.service.Attachment;
-import dev.fileswarm.agent.service.Subscription;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.subscription.Attachment;
+import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Phase;
 import java.time.Instant;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.service.AgentException;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.TreeRequest;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
 import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Files;

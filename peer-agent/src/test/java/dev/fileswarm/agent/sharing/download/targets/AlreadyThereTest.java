@@ -2,10 +2,10 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.service.FetchOptions;
-import dev.fileswarm.agent.service.FetchReport;
-import dev.fileswarm.agent.service.FetchRequest;
-import dev.fileswarm.agent.service.FetchTarget;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,0 @@
-package dev.fileswarm.agent.service;
-
-/** Hears how far a long call is. Must not wait. */
-@FunctionalInterface
-public interface AgentListener {
-    void on(AgentEvent event);
-}

@@ -1,7 +1,0 @@
-package dev.fileswarm.agent.service;
-
-import org.jspecify.annotations.NullMarked;
-
-/** A tag, and the number of the version that it points to. */
-@NullMarked
-public record ArtifactTag(String name, long version) {}

@@ -1,6 +1,0 @@
-package dev.fileswarm.agent.service;
-
-import java.time.Instant;
-
-/** A private link that is open. */
-public record PrivateTalk(String peer, Instant since, boolean byThem) {}

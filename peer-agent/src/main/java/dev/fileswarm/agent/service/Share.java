@@ -1,4 +1,0 @@
-package dev.fileswarm.agent.service;
-
-/** A file that this peer offers. {@code path} is absolute. */
-public record Share(String name, String content, long size, int chunks, String path) {}

@@ -1,0 +1,14 @@
+package dev.fileswarm.agent.service.artifact;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version that is not among an artifact's newest.
+ *
+ * @param size the sum of its file sizes in bytes
+ * @param neededFor why it has to stay, such as {@code tagged stable}; null if it can be removed
+ */
+@NullMarked
+public record OldVersion(
+        String reference, long number, long size, @Nullable String neededFor) {}

@@ -1,0 +1,108 @@
+package dev.fileswarm.agent.service.artifact;
+
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
+import dev.fileswarm.agent.tracker.ArtifactClient;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.protocol.name.ArtifactName;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a new version with the version that its tag points to, because receivers delete what a new version lacks. An unmounted
+ * disk or a failed build must not empty every subscriber's folder. Verifies no signatures. Thread-safe.
+ */
+@NullMarked
+public final class ShrinkGuard {
+    private final ArtifactClient tracker;
+    private final PeerName self;
+
+    public ShrinkGuard(ArtifactClient tracker, PeerName self) {
+        this.tracker = tracker;
+        this.self = self;
+    }
+
+    /** The version that the request's tag points to, or null if the tag does not exist. */
+    public @Nullable SignedVersion current(PushRequest request) throws TrackerException {
+        PushTarget target = PushTarget.parse(request.name());
+        return current(Objects.requireNonNullElse(target.owner(), self), target.name(), target.tag());
+    }
+
+    private @Nullable SignedVersion current(PeerName owner, ArtifactName name, Reference.Tag tag)
+            throws TrackerException {
+        try {
+            return tracker.tag(owner, name, tag).version();
+        } catch (TrackerProblemException e) {
+            if (e.status() == 404) return null;
+            throw e;
+        }
+    }
+
+    /** Like {@link #check(PushRequest, ScanSummary, SignedVersion)}, with the current version from the tracker. */
+    public @Nullable String check(PushRequest request, ScanSummary scan) throws AgentException {
+        return TrackerProblems.explaining(() -> check(request, scan, current(request)));
+    }
+
+    /**
+     * Refuses a push that would remove all files or all bytes of the current version.
+     *
+     * @return a warning if the push is empty or removes more than half of the files or bytes; otherwise null
+     */
+    public static @Nullable String check(PushRequest request, ScanSummary scan, @Nullable SignedVersion current)
+            throws AgentException {
+        boolean isEmpty = scan.totalFileBytes() == 0;
+        if (isEmpty && request.allowEmpty()) return null;
+        String emptiness = request.path() + emptiness(scan);
+        if (current == null || current.files() == 0) return isEmpty ? emptiness : null;
+        String former = ArtifactVersion.of(current).reference();
+        if (empties(current, scan.fileCount(), scan.totalFileBytes())) {
+            throw new AgentException(
+                    ErrorCode.EMPTY_PUSH,
+                    emptiness + "; pushing it would delete the contents of " + former + " ("
+                            + Count.of(current.files(), "file") + ") on every receiver",
+                    "check the path, the exclusions and that the disk is mounted; to push it anyway, add --allow-empty");
+        }
+        if (2L * scan.fileCount() < current.files())
+            return shrank("files", Long.toString(scan.fileCount()), Long.toString(current.files()), former);
+        if (2 * scan.totalFileBytes() < current.size())
+            return shrank("bytes", PlainFiles.size(scan.totalFileBytes()), PlainFiles.size(current.size()), former);
+        return null;
+    }
+
+    /** Refuses to move a tag to an existing version that would remove all files or all bytes of the tag's version. */
+    public void checkMove(SignedVersion next, Reference.Tag tag) throws AgentException, TrackerException {
+        SignedVersion current = current(next.owner(), next.name(), tag);
+        if (current == null || !empties(current, next.files(), next.size())) return;
+        throw new AgentException(
+                ErrorCode.EMPTY_PUSH,
+                ArtifactVersion.of(next).reference() + " has no data; moving " + tag
+                        + " to it would delete the contents of "
+                        + ArtifactVersion.of(current).reference() + " (" + Count.of(current.files(), "file")
+                        + ") on every receiver",
+                "name another version, or add --allow-empty");
+    }
+
+    private static boolean empties(SignedVersion current, long files, long bytes) {
+        return (files == 0 && current.files() > 0) || (bytes == 0 && current.size() > 0);
+    }
+
+    private static String emptiness(ScanSummary scan) {
+        if (scan.isSingleFile()) return " is empty";
+        return (scan.fileCount() == 0 ? " has no files" : " has only empty files")
+                + (scan.leftOut().isEmpty() ? "" : " apart from those left out");
+    }
+
+    private static String shrank(String unit, String now, String before, String former) {
+        return "most " + unit + " are gone: " + former + " has " + before + ", and this version has " + now
+                + "; receivers delete what a version lacks";
+    }
+}

@@ -1,0 +1,39 @@
+package dev.fileswarm.agent.service.download;
+
+import dev.fileswarm.agent.content.store.SafeFileName;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The destination of a fetch.
+ *
+ * @param folder an absolute path
+ * @param name the final name within the folder
+ * @param force whether the result replaces what has that name
+ * @param umask that of the command; null to leave permissions to the agent's own
+ */
+@NullMarked
+public record FetchTarget(
+        String folder, String name, boolean force, @Nullable Umask umask) {
+    public FetchTarget(Path folder, String name, boolean force) {
+        this(folder.toString(), name, force, null);
+    }
+
+    /** Under a name that another member has chosen, which is refused if it could hide or escape the folder. */
+    public static FetchTarget ofForeignName(Path folder, String name, boolean force) throws AgentException {
+        try {
+            return new FetchTarget(folder, SafeFileName.foreign(name), force);
+        } catch (StoreException e) {
+            throw DiskProblems.of(e);
+        }
+    }
+
+    FetchTarget withUmask(Umask mask) {
+        return new FetchTarget(folder, name, force, mask);
+    }
+}

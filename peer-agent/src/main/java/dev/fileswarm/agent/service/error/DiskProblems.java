@@ -1,0 +1,49 @@
+package dev.fileswarm.agent.service.error;
+
+import dev.fileswarm.agent.content.store.StoreException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+
+/** What the disk refuses, as failures of a call. */
+public final class DiskProblems {
+    private DiskProblems() {}
+
+    /** A call that may fail because of the disk. */
+    public interface Call<T> {
+        T make() throws AgentException, IOException, InterruptedException;
+    }
+
+    /** Makes the call, and tells what the disk refuses as a failure of it. */
+    public static <T> T explaining(Call<T> call) throws AgentException, IOException, InterruptedException {
+        try {
+            return call.make();
+        } catch (StoreException e) {
+            throw of(e);
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof StoreException problem) throw of(problem);
+            throw e;
+        }
+    }
+
+    public static AgentException of(StoreException problem) {
+        ErrorCode code = switch (problem.kind()) {
+            case EXISTS -> ErrorCode.FILE_EXISTS;
+            case DISK_FULL -> ErrorCode.DISK_FULL;
+            case READ_ONLY -> ErrorCode.READ_ONLY;
+            case LOCKED -> ErrorCode.FILE_IN_USE;
+            case NAME_REFUSED -> ErrorCode.NAME_REFUSED;
+            case NOT_PLAIN_FILE -> ErrorCode.NOT_A_PLAIN_FILE;
+            case DISK_FAILED, KEPT_FILE_DAMAGED -> ErrorCode.DISK_FAILED;
+            case NO_PERMISSION -> ErrorCode.NO_PERMISSION;
+        };
+        return problem.kind() == StoreException.Kind.KEPT_FILE_DAMAGED
+                ? new KeptFileDamagedException(problem.problem(), problem.advice())
+                : new AgentException(
+                        code.kind(),
+                        code.text(),
+                        problem.problem(),
+                        problem.advice(),
+                        Objects.toString(problem.path(), null));
+    }
+}

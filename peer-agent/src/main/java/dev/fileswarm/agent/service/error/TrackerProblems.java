@@ -1,0 +1,120 @@
+package dev.fileswarm.agent.service.error;
+
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
+import dev.fileswarm.agent.tracker.http.TrackerUntrustedException;
+import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
+import dev.fileswarm.protocol.TrackerFeature;
+import java.util.List;
+
+/** What the tracker's refusals mean for a person who asked the agent for something. */
+public final class TrackerProblems {
+    /** Advice for a reference that names no artifact. */
+    public static final Advice LIST_ARTIFACTS =
+            Advice.of("see what has been pushed: ").command("list --artifacts");
+
+    private TrackerProblems() {}
+
+    /** Work that makes requests to the tracker. */
+    public interface Call<T> {
+        T make() throws TrackerException, AgentException;
+    }
+
+    /** Makes the call, and turns a failure of the tracker into an error for the user. */
+    public static <T> T explaining(Call<T> call) throws AgentException {
+        try {
+            return call.make();
+        } catch (TrackerException e) {
+            throw of(e);
+        }
+    }
+
+    public static AgentException of(TrackerException failure) {
+        return switch (failure) {
+            case TrackerProblemException problem ->
+                new AgentException(kindOf(problem), problem.code(), messageOf(problem), adviceFor(problem));
+            case TrackerUnreachableException gone ->
+                new AgentException(
+                        AgentException.Kind.FAILED, "tracker-unreachable", gone.getMessage(), gone.whatToCheck());
+            case TrackerUntrustedException untrusted ->
+                new AgentException(
+                        AgentException.Kind.INTEGRITY,
+                        "tracker-untrusted",
+                        untrusted.getMessage(),
+                        "ask the tracker's operator for its join link");
+            case UnreadableAnswerException odd ->
+                new AgentException(
+                        AgentException.Kind.FAILED,
+                        "not-a-tracker",
+                        odd.getMessage(),
+                        Advice.of("check the tracker's address: ").command("paths"));
+        };
+    }
+
+    /**
+     * Refuses an operation unless every known tracker has the feature, since one without it would ignore what the user asked for.
+     *
+     * @param what the feature in the user's words
+     */
+    public static void requireFeature(TrackerClient tracker, TrackerFeature feature, String what)
+            throws AgentException {
+        try {
+            List<String> outdated = tracker.trackersWithout(feature);
+            if (outdated.isEmpty()) return;
+            throw new AgentException(
+                    ErrorCode.TRACKER_TOO_OLD,
+                    "the tracker at " + String.join(", ", outdated) + " is too old for " + what,
+                    "ask its operator to upgrade every tracker of the cluster");
+        } catch (TrackerException e) {
+            throw of(e);
+        }
+    }
+
+    /** For a missing session, the tracker's own text addresses callers of the REST API. */
+    private static String messageOf(TrackerProblemException problem) {
+        return problem.is(ProblemCode.NOT_SIGNED_IN) ? "the agent is not signed in" : problem.detail();
+    }
+
+    private static AgentException.Kind kindOf(TrackerProblemException problem) {
+        return switch (problem.code()) {
+            case ProblemCode.YOURSELF,
+                    ProblemCode.EMPTY_MESSAGE,
+                    ProblemCode.MESSAGE_TOO_LONG,
+                    ProblemCode.NAME_INVALID,
+                    ProblemCode.VALIDATION_FAILED -> AgentException.Kind.USAGE;
+            case ProblemCode.PEER_OFFLINE -> AgentException.Kind.NO_PEERS;
+            default ->
+                switch (problem.status()) {
+                    case 401, 403 -> AgentException.Kind.NOT_ALLOWED;
+                    case 404 -> AgentException.Kind.NOT_FOUND;
+                    default -> AgentException.Kind.FAILED;
+                };
+        };
+    }
+
+    private static Advice adviceFor(TrackerProblemException problem) {
+        return switch (problem.code()) {
+            case ProblemCode.UNKNOWN_PEER -> Advice.of("see who is online: ").command("who");
+            case ProblemCode.PEER_OFFLINE ->
+                Advice.of("leave a message instead: ").command("message NAME TEXT");
+            case ProblemCode.ARTIFACT_NOT_FOUND -> LIST_ARTIFACTS;
+            case ProblemCode.VERSION_CONFLICT -> Advice.of("other pushes to this name are running; try again");
+            case ProblemCode.INBOX_FULL -> Advice.of("try again when the recipient has read some messages");
+            case ProblemCode.MESSAGE_TOO_LONG -> Advice.of("send it in parts, or offer it as a file");
+            case ProblemCode.TOO_MANY ->
+                problem.isQuotaExceeded()
+                        ? QuotaAdvice.RAISE
+                        : Advice.of(
+                                "try again in " + Count.of(Math.max(1, problem.retryAfterMillis() / 1_000), "second"));
+            case ProblemCode.NOT_SIGNED_IN ->
+                Advice.of("this follows a ban or a change of keys; see why: ").command("doctor");
+            case ProblemCode.STORE_UNAVAILABLE -> Advice.of("try again in a moment");
+            default -> Advice.NONE;
+        };
+    }
+}

@@ -1,0 +1,62 @@
+package dev.fileswarm.agent.tracker.artifact;
+
+import dev.fileswarm.agent.tracker.http.Required;
+import dev.fileswarm.protocol.signing.Scope;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The readers of a private artifact, besides its owner and writers.
+ *
+ * @param salt what its versions carry in the attribute {@code private}
+ * @param epoch increases when a member loses access
+ * @param earlierEpochs the last epochs before it, newest first
+ * @param confirmedEpoch the epoch that the owner's last confirmation started
+ */
+@NullMarked
+public record ReaderList(
+        String owner,
+        String name,
+        List<Reader> readers,
+        String salt,
+        long epoch,
+        @Nullable List<Long> earlierEpochs,
+        @Nullable Long confirmedEpoch) {
+    /**
+     * A machine, or a group after {@code @}.
+     *
+     * @param key null for a group
+     * @param stale whether the entry admits no machine
+     */
+    public record Reader(String name, @Nullable String key, boolean stale) {
+        public String whyStale() {
+            return key == null ? "no machine is in this group" : "the machine was removed or has a new key";
+        }
+    }
+
+    public ReaderList {
+        Required.field("owner", owner);
+        Required.field("name", name);
+        Required.field("readers", readers);
+        Required.field("salt", salt);
+        if (earlierEpochs != null) earlierEpochs.forEach(earlier -> Required.field("earlierEpochs", earlier));
+    }
+
+    public Scope scope() {
+        return Scope.ofVersion(owner, name, Map.of(Scope.ATTRIBUTE, salt));
+    }
+
+    /** Whether this list is known not to descend from that epoch. */
+    public boolean lacks(long seenEpoch) {
+        if (seenEpoch >= epoch) return seenEpoch > epoch;
+        return earlierEpochs != null
+                && !earlierEpochs.contains(seenEpoch)
+                && earlierEpochs.stream().anyMatch(earlier -> earlier < seenEpoch);
+    }
+
+    public boolean isConfirmedAfter(long seenEpoch) {
+        return confirmedEpoch != null && confirmedEpoch > seenEpoch;
+    }
+}

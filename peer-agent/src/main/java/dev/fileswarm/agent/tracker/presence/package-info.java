@@ -1,0 +1,6 @@
+/**
+ * The loops that keep an agent online, announce what it holds, and keep its event stream open.
+ *
+ * <p>Must not know what its listeners do.
+ */
+package dev.fileswarm.agent.tracker.presence;

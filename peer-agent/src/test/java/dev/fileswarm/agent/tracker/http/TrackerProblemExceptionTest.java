@@ -1,0 +1,21 @@
+package dev.fileswarm.agent.tracker.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TrackerProblemExceptionTest {
+    private static TrackerProblemException naming(String peer) {
+        return new TrackerProblemException(
+                404, ProblemCode.UNKNOWN_PEER, "No peer is named 'anna'.", List.of(), 0, peer, null);
+    }
+
+    @Test
+    void the_wording_counts_only_where_the_tracker_names_no_peer() {
+        assertThat(naming("ben").isUnknownPeer("ben")).isTrue();
+        assertThat(naming("ben").isUnknownPeer("anna")).isFalse();
+        assertThat(naming(null).isUnknownPeer("anna")).isTrue();
+        assertThat(naming(null).isUnknownPeer("ann")).isFalse();
+    }
+}

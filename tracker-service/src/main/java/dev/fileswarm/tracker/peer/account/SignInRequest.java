@@ -1,0 +1,38 @@
+package dev.fileswarm.tracker.peer.account;
+
+import dev.fileswarm.tracker.peer.address.PeerPort;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+
+record SignInRequest(
+        @NotNull @Schema(example = "ann") String name,
+
+        @NotNull @Size(max = 128) @Schema(description = "From POST /api/v1/challenges, for the purpose 'sign-in'.")
+        String nonce,
+
+        @NotNull
+        @Size(max = 128)
+        @Schema(
+                description = "Ed25519, in base64url, over these lines joined by a line feed: 'fileswarm/1 sign-in',"
+                        + " the tracker's id, the name in lower case, the nonce, the TCP port, the UDP port.")
+        String signature,
+
+        @PeerPort @Schema(description = "1024 to 65535; 0 or absent for none.")
+        Integer tcpPort,
+
+        @PeerPort @Schema(description = "1024 to 65535; 0 or absent for none.")
+        Integer udpPort,
+
+        @Pattern(regexp = "[!-~]{1,64}", message = "must be 1 to 64 printable ASCII characters without spaces")
+        @Schema(description = "The agent's version, for the peer's record. Feature `agent-version`.", example = "0.3.0")
+        String agentVersion) {
+    int tcp() {
+        return tcpPort == null ? 0 : tcpPort;
+    }
+
+    int udp() {
+        return udpPort == null ? 0 : udpPort;
+    }
+}

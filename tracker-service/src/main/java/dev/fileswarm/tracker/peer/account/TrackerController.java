@@ -1,0 +1,96 @@
+package dev.fileswarm.tracker.peer.account;
+
+import dev.fileswarm.protocol.TrackerFeature;
+import dev.fileswarm.tracker.peer.Presence;
+import dev.fileswarm.tracker.peer.address.AccessSettings;
+import dev.fileswarm.tracker.peer.signing.Cluster;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.info.BuildProperties;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@Tag(name = "tracker", description = "The tracker's identity, version and access mode.")
+@RestController
+@RequestMapping("/api/v1/tracker")
+class TrackerController {
+    static final String FEATURES =
+            "The optional parts of the API that this tracker implements. Send a field that belongs to"
+                    + " a feature only if the feature is listed. Absent before version 0.3.0.";
+
+    /** The oldest agent that understands this tracker. */
+    private static final String MIN_VERSION = "0.1.0";
+
+    private final Cluster cluster;
+    private final AccessSettings access;
+    private final Clock clock;
+    private final String version;
+
+    TrackerController(Cluster cluster, AccessSettings access, Clock clock, ObjectProvider<BuildProperties> build) {
+        this.cluster = cluster;
+        this.access = access;
+        this.clock = clock;
+        BuildProperties properties = build.getIfAvailable();
+        this.version = properties == null ? "development" : properties.getVersion();
+    }
+
+    @Schema(name = "Tracker")
+    record TrackerView(
+            @Schema(
+                    description = "The cluster's id, shared by all trackers that use the same store.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
+            String trackerId,
+
+            @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
+            String version,
+
+            @Schema(description = "The oldest supported agent version.", requiredMode = Schema.RequiredMode.REQUIRED)
+            String minVersion,
+
+            @Schema(
+                    description = "Whether anyone can read and register without the join secret.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
+            boolean open,
+
+            @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
+            Instant serverTime,
+
+            @Schema(
+                    description = "How long a peer stays online after a heartbeat.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
+            long leaseSeconds,
+
+            @Schema(
+                    description = "The raw Ed25519 public key that signs credentials, in base64url.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
+            String clusterKey,
+
+            @ArraySchema(arraySchema = @Schema(description = FEATURES))
+            List<String> features) {}
+
+    @Operation(
+            operationId = "getTracker",
+            summary = "Get information about the tracker",
+            description = "Never requires a token.")
+    @SecurityRequirements
+    @GetMapping
+    TrackerView tracker() {
+        return new TrackerView(
+                cluster.trackerId(),
+                version,
+                MIN_VERSION,
+                access.open(),
+                clock.instant(),
+                Presence.LEASE.toSeconds(),
+                cluster.publicKey(),
+                TrackerFeature.LISTED_NAMES);
+    }
+}

@@ -1,0 +1,6 @@
+/**
+ * A machine's own routes: it registers, signs in, reports its address and status, and looks up others.
+ *
+ * <p>Must not know what machines hold, offer or say.
+ */
+package dev.fileswarm.tracker.peer.account;

@@ -1,0 +1,6 @@
+/**
+ * The machines that each machine has blocked.
+ *
+ * <p>Must not know what a block hides.
+ */
+package dev.fileswarm.tracker.peer.block;

@@ -1,0 +1,77 @@
+package dev.fileswarm.tracker.peer.signing;
+
+import dev.fileswarm.tracker.audit.AuditAction;
+import dev.fileswarm.tracker.audit.AuditLog;
+import dev.fileswarm.tracker.invitation.Invitation;
+import dev.fileswarm.tracker.invitation.Invitations;
+import java.time.Clock;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.stereotype.Service;
+
+/**
+ * The invitation in the tracker's own join link, which has no limits. Its secret stays in the cluster's document, where
+ * the banner and earlier releases read it. Thread-safe.
+ */
+@NullMarked
+@Service
+public class StandingInvitation {
+    private final Cluster cluster;
+    private final Invitations invitations;
+    private final AuditLog audit;
+    private final Clock clock;
+    private final String originalId;
+
+    StandingInvitation(Cluster cluster, Invitations invitations, AuditLog audit, Clock clock) {
+        this.cluster = cluster;
+        this.invitations = invitations;
+        this.audit = audit;
+        this.clock = clock;
+        this.originalId = invitations.standing().stream()
+                .findFirst()
+                .orElseGet(() -> invitations.createStanding(cluster.joinSecret(), cluster.createdAt()))
+                .id();
+    }
+
+    /** The id of the cluster's first invitation, by which all members of earlier releases joined. */
+    public String originalId() {
+        return originalId;
+    }
+
+    /** The newest standing invitation, which may be revoked. */
+    public Invitation current() {
+        return invitations.standing().getLast();
+    }
+
+    /** Empty if it has been revoked and not replaced. */
+    public Optional<String> secret() {
+        String secret = cluster.joinSecret();
+        return invitations
+                .withSecret(secret)
+                .filter(invitation -> invitation.revokedAt() == null)
+                .map(_ -> secret);
+    }
+
+    /** Also overwrites the stored secret, which a tracker of an earlier release would accept after a downgrade. */
+    public void revoke() {
+        revokeAll();
+        cluster.replaceJoinSecret();
+    }
+
+    /** Revokes the invitation, and returns the secret of its successor. */
+    public String replace() {
+        revokeAll();
+        String secret = cluster.replaceJoinSecret();
+        audit.record(
+                AuditAction.INVITE,
+                invitations.createStanding(secret, clock.instant()).id(),
+                "standing");
+        return secret;
+    }
+
+    private void revokeAll() {
+        invitations.standing().stream()
+                .filter(invitation -> invitation.revokedAt() == null)
+                .forEach(invitation -> invitations.revoke(invitation.id()));
+    }
+}
