@@ -14,6 +14,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.rollout.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -102,6 +105,17 @@ class ArchitectureTest {
     @Test
     void noPackagesUseEachOtherInACycle() {
         slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** Every other class can fail only with an {@code ErrorCode}. */
+    @Test
+    void onlyRelaysAndTheGatewaysAnswersGiveACodeAsText() {
+        assertThat(callers(AgentException.class, "relayed("))
+                .containsOnly("TrackerProblems", "StreamFormat$Failure", "ConfiguredLimits");
+        assertThat(callers(CommandFailure.class, "relayed(")).containsOnly("TrackerFailures", "RolloutFailures");
+        assertThat(callers(AgentException.class, "<init>(" + AgentException.Kind.class.getName()))
+                .containsOnly("Refusal", "NotFoundException", "MirrorException", "HubRefusalException");
+        assertThat(callers(SourceProblem.class, "<init>(")).isEmpty();
     }
 
     @Test
@@ -226,6 +240,15 @@ class ArchitectureTest {
                 .should()
                 .accessTargetWhere(clockOrChance)
                 .check(CLASSES);
+    }
+
+    private static Stream<String> callers(Class<?> type, String signatureStart) {
+        return CLASSES.get(type).getAccessesToSelf().stream()
+                .filter(access -> access.getTarget().getFullName().contains("." + signatureStart))
+                .map(JavaAccess::getOriginOwner)
+                .filter(caller -> !caller.isEquivalentTo(type))
+                .map(caller ->
+                        caller.getName().substring(caller.getPackageName().length() + 1));
     }
 
     private static void assertOrder(String parent, List<String> layers) {

@@ -73,8 +73,7 @@ public interface GatewayService {
 
     /** The error for an agent without a gateway. */
     static AgentException notRunning() {
-        return new AgentException(
-                ErrorCode.GATEWAY_NOT_RUNNING,
+        return ErrorCode.GATEWAY_NOT_RUNNING.exception(
                 "links need the gateway, which is not running",
                 Advice.of("start it: ").command("gateway --bind 0.0.0.0"));
     }

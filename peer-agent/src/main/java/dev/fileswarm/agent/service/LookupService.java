@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public interface LookupService {
-    /** The code of an agent's error for any failure of its tracker. The caller then asks the tracker itself. */
-    String TRACKER_FAILED = "tracker-failed";
 
     /** The first offers, and whether the limit has cut more off. */
     record Offers(List<FileRow> rows, boolean cut) {}

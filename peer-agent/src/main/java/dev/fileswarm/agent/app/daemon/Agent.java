@@ -36,6 +36,7 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
@@ -68,7 +69,6 @@ import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.presence.EventFeed;
 import dev.fileswarm.agent.tracker.presence.Presence;
 import dev.fileswarm.agent.tracker.presence.PresenceListener;
@@ -243,13 +243,7 @@ public final class Agent implements AgentService, AutoCloseable {
      */
     public void awaitOnline(Duration longest) throws InterruptedException, AgentException {
         TrackerException refusal = standing.awaitFirstAnswer(longest);
-        if (refusal == null) return;
-        String code = refusal instanceof TrackerProblemException problem ? problem.code() : "tracker-refused";
-        throw new AgentException(
-                AgentException.Kind.NOT_ALLOWED,
-                code,
-                "the tracker rejected this machine: " + refusal.getMessage(),
-                "");
+        if (refusal != null) throw TrackerProblems.ofSignIn(refusal);
     }
 
     /** Gives this agent the rights of a writer key for as long as it runs. It must be online. */
@@ -449,11 +443,8 @@ public final class Agent implements AgentService, AutoCloseable {
                     settings.tcp().last(),
                     duplicate.watching(pool::accept));
         } catch (BindException e) {
-            throw new AgentException(
-                    AgentException.Kind.FAILED,
-                    "port-unavailable",
-                    e.getMessage(),
-                    "choose other ports with --port-range, or with \"port-range\" in config.toml");
+            throw ErrorCode.PORT_UNAVAILABLE.exception(
+                    e.getMessage(), "choose other ports with --port-range, or with \"port-range\" in config.toml");
         }
     }
 
@@ -498,8 +489,7 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     private static AgentException inUse(AgentSettings settings) {
-        return new AgentException(
-                ErrorCode.HOME_IN_USE,
+        return ErrorCode.HOME_IN_USE.exception(
                 "another agent or download is using " + settings.home(),
                 Advice.of("wait for it to finish, or stop it: ").command("stop"));
     }

@@ -89,8 +89,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
     @Override
     public synchronized Address ensureRunning(Options options) throws AgentException, IOException {
         if (!isAgentLongLived) {
-            throw new AgentException(
-                    ErrorCode.HOME_IN_USE,
+            throw ErrorCode.HOME_IN_USE.exception(
                     "a download in the foreground is using this home, and a gateway would end with it",
                     Advice.of("wait for it to finish, or stop it: ").command("stop"));
         }
@@ -99,8 +98,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
         if (gateway == null) return start(settings);
         if (gateway.settings().equals(settings)) return gateway.address();
         // Replacing it would break its downloads, and could drop an option that protects it.
-        throw new AgentException(
-                ErrorCode.HOME_IN_USE,
+        throw ErrorCode.HOME_IN_USE.exception(
                 "the agent already runs a gateway with other options, at "
                         + gateway.address().url() + "/",
                 Advice.of("run \"")

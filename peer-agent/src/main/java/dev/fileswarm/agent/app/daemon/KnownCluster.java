@@ -5,6 +5,7 @@ import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerInfo;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -39,11 +40,7 @@ public record KnownCluster(String trackerId, PeerKey key) {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JacksonException | IllegalArgumentException e) {
-            throw new AgentException(
-                    AgentException.Kind.FAILED,
-                    "bad-file",
-                    file + " is damaged",
-                    "delete it; it is recreated from the tracker");
+            throw ErrorCode.BAD_FILE.exception(file + " is damaged", "delete it; it is recreated from the tracker");
         }
     }
 
@@ -71,9 +68,7 @@ public record KnownCluster(String trackerId, PeerKey key) {
     public static Optional<KnownCluster> compare(Path file, TrackerInfo info) throws IOException, AgentException {
         Optional<KnownCluster> pinned = read(file);
         if (pinned.isEmpty() || pinned.get().equals(of(info))) return pinned;
-        throw new AgentException(
-                AgentException.Kind.INTEGRITY,
-                "another-cluster",
+        throw ErrorCode.ANOTHER_CLUSTER.exception(
                 "the tracker's id is " + info.trackerId() + ", but this home joined " + pinned.get().trackerId,
                 "use a separate --home DIR for this tracker; or, if its data was reset, delete " + file);
     }
@@ -97,14 +92,12 @@ public record KnownCluster(String trackerId, PeerKey key) {
                 if (pinned.isPresent()) return pinned.get();
             }
             if (e.isPassing()) {
-                throw new AgentException(
-                        AgentException.Kind.FAILED,
-                        "tracker-unreachable",
+                throw ErrorCode.TRACKER_UNREACHABLE.exception(
                         e.getMessage(),
                         Advice.of("check that the tracker is running and that its address is correct: ")
                                 .command("paths"));
             }
-            throw new AgentException(AgentException.Kind.NOT_ALLOWED, "tracker-refused", e.getMessage(), "");
+            throw ErrorCode.TRACKER_REFUSED.exception(e.getMessage(), "");
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.fleet.rollout.Rollouts;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.rollout.SourceProblem;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -28,15 +29,15 @@ record OwnSource(TrackerClient tracker, SharedTrees trees, PeerPool pool, Duplic
     @Override
     public Optional<SourceProblem> problemWith(Reference version) {
         if (duplicate.isDetected() && trees.has(version.toString())) {
-            return Optional.of(new SourceProblem(
-                    "duplicate-identity",
+            return Optional.of(SourceProblem.of(
+                    ErrorCode.DUPLICATE_IDENTITY,
                     DuplicateIdentity.problem(self.value()) + ": " + DuplicateIdentity.CAUSE,
                     DuplicateIdentity.cure(self.value()),
                     /* hidesCopies= */ true));
         }
         return trees.changeSincePush(version.toString())
-                .map(change -> new SourceProblem(
-                        "file-changed",
+                .map(change -> SourceProblem.of(
+                        ErrorCode.FILE_CHANGED,
                         change + " since the push, and no other online machine holds all of " + version,
                         "push again; with --snapshot, later changes do not affect a version",
                         /* hidesCopies= */ false));

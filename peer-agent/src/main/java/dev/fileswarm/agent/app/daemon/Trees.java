@@ -193,9 +193,7 @@ record Trees(
         try {
             return new PeerName(peer);
         } catch (IllegalArgumentException e) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE,
-                    "name-invalid",
+            throw ErrorCode.NAME_INVALID.exception(
                     String.valueOf(e.getMessage()),
                     Advice.of("list the machines: ").command("who"));
         }
@@ -205,8 +203,8 @@ record Trees(
         try {
             return new Reference.Tag(tag);
         } catch (IllegalArgumentException e) {
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE, String.valueOf(e.getMessage()), "use a tag such as stable or 1.4.2");
+            throw ErrorCode.BAD_REFERENCE.exception(
+                    String.valueOf(e.getMessage()), "use a tag such as stable or 1.4.2");
         }
     }
 
@@ -214,10 +212,8 @@ record Trees(
         try {
             return Reference.parse(reference);
         } catch (IllegalArgumentException e) {
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE,
-                    String.valueOf(e.getMessage()),
-                    "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
+            throw ErrorCode.BAD_REFERENCE.exception(
+                    String.valueOf(e.getMessage()), "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
         }
     }
 }

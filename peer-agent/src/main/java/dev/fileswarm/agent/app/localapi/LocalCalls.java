@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.app.localapi;
 
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
@@ -84,8 +85,7 @@ public final class LocalCalls {
             LOG.info("a client disconnected before its response");
         } catch (IOException | RuntimeException e) {
             LOG.error("a call of the local API failed", e);
-            writer.failure(new AgentException(
-                    AgentException.Kind.FAILED, "agent-failed", "the agent failed: " + e.getMessage(), "see its log"));
+            writer.failure(ErrorCode.AGENT_FAILED.exception("the agent failed: " + e.getMessage(), "see its log"));
         }
     }
 }

@@ -67,7 +67,7 @@ final class StreamFormat {
             Advice typed = adviceKind == null || commands == null
                     ? EarlierWording.advice(text)
                     : new Advice(adviceKind, text, commands);
-            return new AgentException(kind, code, message, typed, path);
+            return AgentException.relayed(kind, code, message, typed, path);
         }
     }
 
@@ -134,8 +134,7 @@ final class StreamFormat {
 
     /** The agent has run since before an update, or after it was taken back. @param what went wrong */
     static AgentException otherVersion(String what) {
-        return new AgentException(
-                ErrorCode.OTHER_VERSION,
+        return ErrorCode.OTHER_VERSION.exception(
                 "the running agent is of another version (" + what + ")",
                 Advice.toRepeat("restart it and repeat the command: \"")
                         .command("service restart")

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.app.page;
 
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -79,6 +80,6 @@ record FolderListing(String path, @Nullable String parent, List<Entry> entries) 
     }
 
     private static AgentException notFound(String message, String advice) {
-        return new AgentException(AgentException.Kind.NOT_FOUND, "no-such-folder", message, advice);
+        return ErrorCode.NO_SUCH_FOLDER.exception(message, advice);
     }
 }

@@ -34,8 +34,7 @@ record PathGuard(Path home, SubscriptionsService subscriptions) {
         for (SubscriptionStatus status : subscriptions.list()) {
             Subscription subscription = status.subscription();
             if (subscription.judgesSwitches() && overlap(path, subscription.folderPath())) {
-                throw new AgentException(
-                        ErrorCode.NOT_PERMITTED,
+                throw ErrorCode.NOT_PERMITTED.exception(
                         subscription.folder() + " belongs to a subscription with a hook, which the page cannot change",
                         "choose another folder, or use the command line");
             }
@@ -56,8 +55,7 @@ record PathGuard(Path home, SubscriptionsService subscriptions) {
     }
 
     private AgentException overlapsHome(Path path) {
-        return new AgentException(
-                ErrorCode.NOT_PERMITTED,
+        return ErrorCode.NOT_PERMITTED.exception(
                 path + " overlaps the agent's home " + home + ", which holds its key and settings",
                 "choose another folder");
     }

@@ -71,8 +71,7 @@ record SubscriptionRoutes(SubscriptionsService subscriptions, PathGuard guard) {
         if (all.stream()
                 .anyMatch(other -> other.judgesSwitches()
                         && other.pattern().equals(plain.pattern().wildcard()))) {
-            throw new AgentException(
-                    ErrorCode.NOT_PERMITTED,
+            throw ErrorCode.NOT_PERMITTED.exception(
                     plain.reference() + " is covered by a subscription with a hook, which the page cannot change",
                     "use the command line");
         }

@@ -110,7 +110,7 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
                 .filter(status ->
                         path.equals(Path.of(status.folder(), status.name()).toString()))
                 .findFirst()
-                .orElseThrow(() -> new AgentException(ErrorCode.DOWNLOAD_NOT_FOUND, "no download to " + path, ""));
+                .orElseThrow(() -> ErrorCode.DOWNLOAD_NOT_FOUND.exception("no download to " + path, ""));
         ContentId content = ContentId.parse(download.content());
         FetchReport report = download.report();
         boolean isFile = !monitor.treeDownloads().containsKey(path);

@@ -77,8 +77,7 @@ public final class AgentUpgrade {
     /** A command of the earlier release that waits for a download could not continue with the new agent. */
     private static void requireIdle(AgentStatus status) throws AgentException {
         if (status.downloads() == 0) return;
-        throw new AgentException(
-                ErrorCode.OTHER_VERSION,
+        throw ErrorCode.OTHER_VERSION.exception(
                 "the running agent is of an earlier release, and is not restarted while it downloads",
                 Advice.toRepeat("repeat the command when the downloads have finished, or first run \"")
                         .command("stop")

@@ -48,10 +48,8 @@ public final class ArtifactLookup {
             return Reference.parse(text);
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(
-                    ExitStatus.USAGE,
-                    "bad-reference",
+                    ErrorCode.BAD_REFERENCE,
                     e.getMessage(),
-                    null,
                     includeAdvice(text).orElse("write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7"));
         }
     }
@@ -72,7 +70,7 @@ public final class ArtifactLookup {
         } catch (CommandFailure e) {
             Optional<String> advice = includeAdvice(argument);
             if (e.status() != ExitStatus.NOT_FOUND || advice.isEmpty()) throw e;
-            throw new CommandFailure(e.status(), e.code(), e.getMessage(), e.why(), advice.get());
+            throw e.withAdvice(Advice.of(advice.get()));
         }
     }
 
@@ -110,14 +108,13 @@ public final class ArtifactLookup {
 
     /** Suggests an artifact where no offered file has a similar name. */
     private CommandFailure withSimilarArtifact(CommandFailure notFound, Reference reference) throws IOException {
-        if (!ErrorCode.FILE_NOT_FOUND.text().equals(notFound.code())
-                || notFound.whatToTry().kind() == Advice.Kind.CORRECTION) return notFound;
+        if (!notFound.is(ErrorCode.FILE_NOT_FOUND) || notFound.whatToTry().kind() == Advice.Kind.CORRECTION)
+            return notFound;
         return invocation
                 .member()
                 .lookups()
                 .run(lookups -> lookups.suggestArtifact(reference.toString()))
-                .map(advice -> new CommandFailure(
-                        notFound.status(), notFound.code(), notFound.getMessage(), notFound.why(), advice))
+                .map(advice -> notFound.withAdvice(Advice.of(advice)))
                 .orElse(notFound);
     }
 

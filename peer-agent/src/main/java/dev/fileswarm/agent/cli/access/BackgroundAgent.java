@@ -10,8 +10,8 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.artifact.WriterKey;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.File;
@@ -55,9 +55,6 @@ public final class BackgroundAgent {
     /** Process numbers of the agents that this process has started: one identity's command may start another's. */
     private static final Set<Long> STARTED = ConcurrentHashMap.newKeySet();
 
-    /** The code of the failure if an agent exits or hangs before it answers. */
-    public static final String NOT_STARTED = "agent-not-started";
-
     private BackgroundAgent() {}
 
     /** The running agent, or one started now, which is told. @param limits of one that is started */
@@ -76,10 +73,9 @@ public final class BackgroundAgent {
             SignedOut.refuse(invocation);
             Optional<String> service = service(invocation);
             if (service.isPresent()) {
-                throw CommandFailure.failed(
-                        "service-not-running",
+                throw new CommandFailure(
+                        ErrorCode.SERVICE_NOT_RUNNING,
                         "the system service is not running",
-                        null,
                         "sudo systemctl start " + service.get());
             }
             if (!Files.exists(invocation.home().clusterFile())) requireTracker(invocation);
@@ -110,8 +106,8 @@ public final class BackgroundAgent {
     }
 
     static CommandFailure noName(Invocation invocation) {
-        return CommandFailure.notAllowed(
-                ProblemCode.NOT_SIGNED_IN, "you are not registered at a tracker yet", null, howToGetName(invocation));
+        return new CommandFailure(
+                ErrorCode.NOT_SIGNED_IN, "you are not registered at a tracker yet", howToGetName(invocation));
     }
 
     public static Advice howToGetName(Invocation invocation) {
@@ -238,7 +234,7 @@ public final class BackgroundAgent {
     }
 
     private static CommandFailure notStarted(String why, String whatToTry) {
-        return CommandFailure.failed(NOT_STARTED, "cannot start the agent", why, whatToTry);
+        return new CommandFailure(ErrorCode.AGENT_NOT_STARTED, "cannot start the agent", why, whatToTry);
     }
 
     /** Says what it said last itself, and not an earlier one. @param loggedBytes how long the log was before it started */

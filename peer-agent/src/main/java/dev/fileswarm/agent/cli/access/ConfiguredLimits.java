@@ -27,11 +27,12 @@ record ConfiguredLimits(Home home) implements LimitStore {
         try {
             Config.read(home, Path.of(System.getProperty("user.home"))).set(changes);
         } catch (CommandFailure e) {
-            throw new AgentException(
+            throw AgentException.relayed(
                     AgentException.Kind.FAILED,
                     e.code(),
                     e.getMessage(),
-                    Advice.of("check the settings: ").command("doctor"));
+                    Advice.of("check the settings: ").command("doctor"),
+                    null);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.CertificatePin;
 import dev.fileswarm.agent.tracker.http.JoinLink;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
@@ -99,8 +100,8 @@ public record JoinEnvironment(Surroundings surroundings) {
         PeerIdentity identity = PeerIdentity.derivedFrom(secret(KEY_SECRET_FILE));
         PrivateFiles.createFolder(home.folder());
         if (identity.storeIn(home.keyFile())) return;
-        throw CommandFailure.notAllowed(
-                "another-identity",
+        throw new CommandFailure(
+                ErrorCode.ANOTHER_IDENTITY,
                 home.keyFile() + " is not the key of " + describe(KEY_SECRET_FILE),
                 "the secret has changed, or the home is older than it",
                 "restore the secret, or use a new home");

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -44,8 +45,8 @@ public final class Leaving {
     /** A name may be given for certainty; another's is refused. */
     private static void requireOwn(PeerName self, String named) {
         if (named == null || Names.parse(named).equals(self)) return;
-        throw CommandFailure.notAllowed(
-                "not-allowed",
+        throw new CommandFailure(
+                ErrorCode.NOT_ALLOWED,
                 "this home is registered as " + self + ", not " + named,
                 "you can do this only for your own name",
                 Advice.NONE);
@@ -72,14 +73,16 @@ public final class Leaving {
         } catch (ConnectException | AgentEndedException | SocketTimeoutException e) {
             // it is ending already, or was quicker to end than to say so; a stopping server may also never answer
         } catch (AgentException e) {
-            throw CommandFailure.failed(
-                    "agent-not-stopped", "cannot stop the agent", e.getMessage(), Advice.ofCommand("stop"));
+            throw new CommandFailure(
+                    ErrorCode.AGENT_NOT_STOPPED, "cannot stop the agent", e.getMessage(), Advice.ofCommand("stop"));
         }
         long deadlineNanos = System.nanoTime() + STOP_LIMIT_NANOS;
         while (LocalApiAddress.read(home.agentFile()).equals(Optional.of(address))) {
             if (System.nanoTime() > deadlineNanos) {
-                throw CommandFailure.failed(
-                        "agent-not-stopped", "timed out waiting for the agent to stop", null, Advice.ofCommand("stop"));
+                throw new CommandFailure(
+                        ErrorCode.AGENT_NOT_STOPPED,
+                        "timed out waiting for the agent to stop",
+                        Advice.ofCommand("stop"));
             }
             Thread.sleep(POLL_MILLIS);
         }

@@ -42,8 +42,7 @@ public final class Lookups {
             }
             if (agent != null) return lookup.run(agent);
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.OTHER_VERSION) && !LookupService.TRACKER_FAILED.equals(e.code()))
-                throw CommandFailure.ofAgent(e);
+            if (!e.is(ErrorCode.OTHER_VERSION) && !e.is(ErrorCode.TRACKER_FAILED)) throw CommandFailure.ofAgent(e);
         } catch (AgentEndedException | ConnectException e) {
             if (Thread.currentThread().isInterrupted()) throw e;
         }

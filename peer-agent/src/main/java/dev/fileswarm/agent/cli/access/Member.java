@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerProbe;
@@ -67,8 +68,8 @@ public final class Member {
                 || name().isPresent()
                 || new TrackerProbe(TrackerProxy.DIRECT).responds(TrackerAddress.DEFAULT);
         if (hasTracker) return;
-        throw CommandFailure.notAllowed(
-                ProblemCode.NOT_SIGNED_IN,
+        throw new CommandFailure(
+                ErrorCode.NOT_SIGNED_IN,
                 "you have not joined a tracker yet",
                 "no tracker is running on this machine",
                 Advice.of("join one: ")
@@ -168,8 +169,8 @@ public final class Member {
     }
 
     private static CommandFailure notSignedIn() {
-        return CommandFailure.notAllowed(
-                ProblemCode.NOT_SIGNED_IN,
+        return new CommandFailure(
+                ErrorCode.NOT_SIGNED_IN,
                 "the tracker is only for machines that have joined it",
                 "you are not registered there",
                 Advice.of("join with the link that it printed: ").command("join 'LINK' --name NAME"));

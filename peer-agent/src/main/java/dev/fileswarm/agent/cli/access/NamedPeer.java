@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -55,8 +56,8 @@ public final class NamedPeer {
                 .map(peer -> peer.name().value().toLowerCase(Locale.ROOT))
                 .toList();
         String nearest = NearestWord.to(name.value(), names);
-        return CommandFailure.notFound(
-                ProblemCode.UNKNOWN_PEER,
+        return new CommandFailure(
+                ErrorCode.UNKNOWN_PEER,
                 "unknown machine \"" + name + "\"",
                 nearest == null ? Advice.ofCommand("who") : Advice.didYouMean(nearest));
     }

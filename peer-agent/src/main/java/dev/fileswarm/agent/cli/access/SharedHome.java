@@ -26,8 +26,8 @@ public final class SharedHome {
     public static void refuse(Home home) throws IOException {
         Optional<String> conflict = describe(home);
         if (conflict.isEmpty()) return;
-        throw CommandFailure.failed(
-                ErrorCode.HOME_IN_USE.text(),
+        throw new CommandFailure(
+                ErrorCode.HOME_IN_USE,
                 conflict.get(),
                 "two machines cannot share a home",
                 "run this on that host, or give each machine its own home and join again:"

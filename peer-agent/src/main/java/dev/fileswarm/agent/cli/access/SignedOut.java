@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 
 /** Whoever has logged out stays so: only a command that is about signing in ends it. */
@@ -18,8 +18,8 @@ public final class SignedOut {
     static void refuse(Invocation invocation) throws IOException {
         if (!is(invocation)) return;
         String name = invocation.config().name().orElse("NAME");
-        throw CommandFailure.notAllowed(
-                ProblemCode.NOT_SIGNED_IN,
+        throw new CommandFailure(
+                ErrorCode.NOT_SIGNED_IN,
                 name + " is signed out",
                 "commands do not sign in automatically after a logout",
                 Advice.ofCommand("register " + name));

@@ -14,7 +14,6 @@ import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 
@@ -45,7 +44,7 @@ public abstract class Command implements Callable<Integer> {
             if (status == ExitStatus.OK) program.checkpoint(Program.FINISHED);
             return status.code();
         } catch (AgentException e) {
-            if (ProblemCode.NOT_SIGNED_IN.equals(e.code())) member().requireNotBanned();
+            if (e.is(ErrorCode.NOT_SIGNED_IN)) member().requireNotBanned();
             throw e;
         } catch (IOException e) {
             // An agent exits if the tracker refuses it at its start.
@@ -53,7 +52,7 @@ public abstract class Command implements Callable<Integer> {
             throw e;
         } catch (CommandFailure e) {
             // It may do so before this command has reached it.
-            if (BackgroundAgent.NOT_STARTED.equals(e.code())) member().requireNotBanned();
+            if (e.is(ErrorCode.AGENT_NOT_STARTED)) member().requireNotBanned();
             throw e;
         } finally {
             invocation.close();

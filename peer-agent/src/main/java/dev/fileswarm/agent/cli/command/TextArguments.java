@@ -1,8 +1,7 @@
 package dev.fileswarm.agent.cli.command;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.util.List;
 
 /** Text that needs no quotes: the remaining words of a command line, in one. */
@@ -16,7 +15,6 @@ public final class TextArguments {
     public static String joined(List<String> words) {
         String text = String.join(" ", words);
         if (!text.isBlank()) return text;
-        throw new CommandFailure(
-                ExitStatus.USAGE, ProblemCode.EMPTY_MESSAGE, "the message is empty", null, "add the text to send");
+        throw new CommandFailure(ErrorCode.EMPTY_MESSAGE, "the message is empty", "add the text to send");
     }
 }

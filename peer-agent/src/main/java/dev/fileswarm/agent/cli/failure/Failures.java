@@ -4,7 +4,6 @@ import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -12,6 +11,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import java.io.IOException;
@@ -28,13 +28,13 @@ public final class Failures {
         return switch (exception) {
             case CommandFailure failure -> failure;
             case InterruptedException interrupted ->
-                new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", "interrupted", null, Advice.NONE);
+                new CommandFailure(ErrorCode.INTERRUPTED, "interrupted", Advice.NONE);
             case IOException cut when Thread.interrupted() -> of(new InterruptedException(), surroundings, options);
             case AgentException failed -> CommandFailure.ofAgent(failed);
             case TrackerException tracker -> TrackerFailures.of(tracker, surroundings, options);
             case AgentEndedException _ -> ofEndedAgent();
             case ConnectException _ -> ofEndedAgent();
-            case UnusableFileException file -> CommandFailure.failed("bad-file", file.what(), null, file.whatToTry());
+            case UnusableFileException file -> new CommandFailure(ErrorCode.BAD_FILE, file.what(), file.whatToTry());
             case ScanException scan -> CommandFailure.ofAgent(TreeProblems.of(scan));
             case StoreException disk -> CommandFailure.ofAgent(DiskProblems.of(disk));
             case FileSystemException disk -> CommandFailure.ofDisk(disk);
@@ -44,8 +44,8 @@ public final class Failures {
     }
 
     private static CommandFailure ofEndedAgent() {
-        return CommandFailure.failed(
-                "agent-ended",
+        return new CommandFailure(
+                ErrorCode.AGENT_ENDED,
                 "the agent exited before it answered",
                 "it was stopped or killed",
                 Advice.toRepeat("run the command again; if it fails again: ").command("doctor"));
@@ -61,6 +61,6 @@ public final class Failures {
                     "run the command again (the stack trace could not be saved: " + e.getMessage() + ")");
         }
         String why = exception.getMessage() == null ? exception.getClass().getSimpleName() : exception.getMessage();
-        return CommandFailure.failed("internal", "internal error", why, logged);
+        return new CommandFailure(ErrorCode.INTERNAL, "internal error", why, logged);
     }
 }

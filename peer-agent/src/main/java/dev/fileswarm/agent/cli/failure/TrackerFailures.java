@@ -4,10 +4,11 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.QuotaAdvice;
+import dev.fileswarm.agent.service.error.TrackerCaller;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
@@ -30,10 +31,10 @@ final class TrackerFailures {
             case TrackerProblemException problem -> ofProblem(problem, new Invocation(surroundings, options));
             case TrackerUnreachableException gone -> ofUnreachable(gone, new Invocation(surroundings, options));
             case TrackerUntrustedException untrusted ->
-                new CommandFailure(ExitStatus.INTEGRITY, "tracker-untrusted", untrusted.getMessage(), null, JOIN);
+                new CommandFailure(ErrorCode.TRACKER_UNTRUSTED, untrusted.getMessage(), JOIN);
             case UnreadableAnswerException odd ->
-                CommandFailure.failed(
-                        "not-a-tracker",
+                new CommandFailure(
+                        ErrorCode.NOT_A_TRACKER,
                         odd.getMessage(),
                         odd.isPassing()
                                 ? "the tracker is down, or that server does not forward /api/v1/ to it"
@@ -47,8 +48,8 @@ final class TrackerFailures {
         String why = gone.attempts().stream()
                 .map(attempt -> attempt.address().url() + ": " + attempt.why())
                 .collect(Collectors.joining("; "));
-        return CommandFailure.failed(
-                "tracker-unreachable", "the tracker cannot be reached", why, advice(gone, invocation));
+        return new CommandFailure(
+                ErrorCode.TRACKER_UNREACHABLE, "the tracker cannot be reached", why, advice(gone, invocation));
     }
 
     private static Advice advice(TrackerUnreachableException gone, Invocation invocation) {
@@ -78,14 +79,14 @@ final class TrackerFailures {
                 : problem.errors().stream()
                         .map(error -> error.field() + " " + error.message())
                         .collect(Collectors.joining("; "));
-        return new CommandFailure(statusOf(problem), problem.code(), problem.detail(), values, advice(problem));
+        return CommandFailure.relayed(
+                TrackerCaller.COMMAND.kindOf(problem), problem.code(), problem.detail(), values, advice(problem));
     }
 
     /** Trackers before 0.3.0 answer so for a member that is banned and removed too. Registering names the ban. */
     private static CommandFailure ofRemoved(String self) {
         return new CommandFailure(
-                ExitStatus.NOT_FOUND,
-                ProblemCode.UNKNOWN_PEER,
+                ErrorCode.UNKNOWN_PEER,
                 "the tracker no longer knows your name, " + self,
                 "its operator has removed or banned it, or its data was reset",
                 Advice.ofCommand("register " + self));
@@ -93,8 +94,8 @@ final class TrackerFailures {
 
     /** No call is for a path that a tracker does not have. */
     private static CommandFailure ofNoInterface() {
-        return CommandFailure.failed(
-                "not-a-tracker",
+        return new CommandFailure(
+                ErrorCode.NOT_A_TRACKER,
                 "the server at that address is not a tracker",
                 "it may be a tracker's management port, or an incompatible version",
                 "use the address that the tracker printed after \"listening on\"");
@@ -102,35 +103,21 @@ final class TrackerFailures {
 
     /** Without a named tracker, a command tries plain HTTP on this machine. Only the join link has the certificate's fingerprint. */
     private static CommandFailure ofHttpsRequired(TrackerProblemException problem, Invocation invocation) {
-        if (invocation.trackers().isNamed()) return CommandFailure.failed(problem.code(), problem.detail(), null, JOIN);
-        return CommandFailure.failed(
-                problem.code(),
+        if (invocation.trackers().isNamed())
+            return new CommandFailure(ErrorCode.MALFORMED_REQUEST, problem.detail(), JOIN);
+        return new CommandFailure(
+                ErrorCode.MALFORMED_REQUEST,
                 "you have not joined this tracker yet",
                 "it uses HTTPS, so every machine must join it, including its own",
                 Advice.of("join with the link that it printed: ").command("join 'LINK'"));
     }
 
     private static CommandFailure ofWrongSecret() {
-        return CommandFailure.notAllowed(
-                ProblemCode.JOIN_SECRET_WRONG,
+        return new CommandFailure(
+                ErrorCode.JOIN_SECRET_WRONG,
                 "the tracker rejected the secret in the join link",
                 "the link is for another tracker, or this tracker's data was reset",
                 JOIN);
-    }
-
-    private static ExitStatus statusOf(TrackerProblemException problem) {
-        return switch (problem.code()) {
-            case ProblemCode.NAME_INVALID, ProblemCode.BAD_CONTENT_ID, ProblemCode.VALIDATION_FAILED ->
-                ExitStatus.USAGE;
-            case ProblemCode.NO_SUCH_CHUNK -> ExitStatus.NOT_FOUND;
-            case ProblemCode.NAME_TAKEN, ProblemCode.NAME_NOT_REUSABLE -> ExitStatus.NOT_ALLOWED;
-            default ->
-                switch (problem.status()) {
-                    case 401, 403 -> ExitStatus.NOT_ALLOWED;
-                    case 404 -> ExitStatus.NOT_FOUND;
-                    default -> ExitStatus.FAILED;
-                };
-        };
     }
 
     private static Advice advice(TrackerProblemException problem) {

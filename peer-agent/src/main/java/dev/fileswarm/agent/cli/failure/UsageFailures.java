@@ -4,11 +4,11 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.cli.values.Synopsis;
 import dev.fileswarm.agent.cli.values.ValueWords;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -131,6 +131,6 @@ final class UsageFailures {
 
     private static CommandFailure failure(String message, String why, Advice whatToTry) {
         return new CommandFailure(
-                ExitStatus.USAGE, "usage", Printable.of(message), why == null ? null : Printable.of(why), whatToTry);
+                ErrorCode.USAGE, Printable.of(message), why == null ? null : Printable.of(why), whatToTry);
     }
 }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.cli.values.Ports;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -228,7 +229,7 @@ public final class Config {
 
     /** The error for a setting whose value cannot be used. */
     public CommandFailure invalid(String key, String why) {
-        return CommandFailure.failed("bad-config", "invalid setting " + locate(key), why, "correct that line");
+        return new CommandFailure(ErrorCode.BAD_CONFIG, "invalid setting " + locate(key), why, "correct that line");
     }
 
     private static String locate(Path file, String key) {
@@ -292,17 +293,16 @@ public final class Config {
         } catch (AccessDeniedException e) {
             throw CommandFailure.ofDisk(e);
         } catch (IOException | IllegalArgumentException e) {
-            throw CommandFailure.failed(
-                    "bad-config", "cannot read the settings in " + file, e.getMessage(), "correct the file");
+            throw new CommandFailure(
+                    ErrorCode.BAD_CONFIG, "cannot read the settings in " + file, e.getMessage(), "correct the file");
         }
     }
 
     private static CommandFailure unknownKey(Path file, String key) {
         String nearest = NearestWord.to(key, KEYS);
-        return CommandFailure.failed(
-                "bad-config",
+        return new CommandFailure(
+                ErrorCode.BAD_CONFIG,
                 "unknown setting " + locate(file, key),
-                null,
                 nearest == null ? "valid settings: " + String.join(", ", KEYS) : "did you mean \"" + nearest + "\"?");
     }
 }

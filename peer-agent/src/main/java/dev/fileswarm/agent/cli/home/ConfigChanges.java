@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.home;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,7 @@ record ConfigChanges(Map<String, Object> values, Map<String, String> replaced) {
     }
 
     private static CommandFailure damaged(Path file) {
-        return CommandFailure.failed(
-                "bad-config", file + " is damaged", null, "delete it, and join again under the same name");
+        return new CommandFailure(
+                ErrorCode.BAD_CONFIG, file + " is damaged", "delete it, and join again under the same name");
     }
 }

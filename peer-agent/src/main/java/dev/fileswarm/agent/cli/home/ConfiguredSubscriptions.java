@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import java.nio.file.Path;
@@ -59,8 +60,8 @@ public final class ConfiguredSubscriptions {
                 String why = e instanceof CommandFailure failure
                         ? failure.inOneLine().text()
                         : e.getMessage();
-                throw CommandFailure.failed(
-                        "bad-config",
+                throw new CommandFailure(
+                        ErrorCode.BAD_CONFIG,
                         "invalid " + config.locateTable(KEY, subscriptions.size()),
                         why,
                         "correct that table");

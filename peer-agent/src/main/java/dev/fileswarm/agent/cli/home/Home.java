@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,10 +43,9 @@ public record Home(Path folder, Path shared) {
     /** Java makes up a relative path, "?", for an account without a folder: each working folder would get a key of its own. */
     private static Path ofAccount(Path userHome) {
         if (userHome.isAbsolute()) return userHome.resolve(DEFAULT_FOLDER);
-        throw CommandFailure.failed(
-                "no-home-folder",
+        throw new CommandFailure(
+                ErrorCode.NO_HOME_FOLDER,
                 "this account has no home folder for the key and settings",
-                null,
                 "choose a folder with --home DIR or FILESWARM_HOME");
     }
 

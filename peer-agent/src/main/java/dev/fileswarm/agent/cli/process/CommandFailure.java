@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -24,12 +25,20 @@ public final class CommandFailure extends RuntimeException {
     private final transient Advice whatToTry;
     private final String path;
 
-    public CommandFailure(ExitStatus status, String code, String message, String why, Advice whatToTry) {
-        this(status, code, message, why, whatToTry, null);
+    public CommandFailure(ErrorCode code, String message, String why, Advice whatToTry) {
+        this(statusOf(code.kind()), code.text(), message, why, whatToTry, null);
     }
 
-    public CommandFailure(ExitStatus status, String code, String message, String why, String whatToTry) {
-        this(status, code, message, why, Advice.of(whatToTry));
+    public CommandFailure(ErrorCode code, String message, String why, String whatToTry) {
+        this(code, message, why, Advice.of(whatToTry));
+    }
+
+    public CommandFailure(ErrorCode code, String message, Advice whatToTry) {
+        this(code, message, null, whatToTry);
+    }
+
+    public CommandFailure(ErrorCode code, String message, String whatToTry) {
+        this(code, message, null, whatToTry);
     }
 
     private CommandFailure(ExitStatus status, String code, String message, String why, Advice whatToTry, String path) {
@@ -42,64 +51,64 @@ public final class CommandFailure extends RuntimeException {
     }
 
     public static CommandFailure usage(String message, Advice whatToTry) {
-        return new CommandFailure(ExitStatus.USAGE, "usage", message, null, whatToTry);
+        return new CommandFailure(ErrorCode.USAGE, message, whatToTry);
     }
 
     public static CommandFailure usage(String message, String whatToTry) {
         return usage(message, Advice.of(whatToTry));
     }
 
-    public static CommandFailure notFound(String code, String message, Advice whatToTry) {
-        return new CommandFailure(ExitStatus.NOT_FOUND, code, message, null, whatToTry);
-    }
-
-    public static CommandFailure notFound(String code, String message, String whatToTry) {
-        return notFound(code, message, Advice.of(whatToTry));
-    }
-
-    public static CommandFailure failed(String code, String message, String why, Advice whatToTry) {
-        return new CommandFailure(ExitStatus.FAILED, code, message, why, whatToTry);
-    }
-
-    public static CommandFailure failed(String code, String message, String why, String whatToTry) {
-        return failed(code, message, why, Advice.of(whatToTry));
-    }
-
-    public static CommandFailure notAllowed(String code, String message, String why, Advice whatToTry) {
-        return new CommandFailure(ExitStatus.NOT_ALLOWED, code, message, why, whatToTry);
-    }
-
-    public static CommandFailure notAllowed(String code, String message, String why, String whatToTry) {
-        return notAllowed(code, message, why, Advice.of(whatToTry));
+    /** Passes on an error of a tracker or of another release, whose code may be missing from {@link ErrorCode}. */
+    public static CommandFailure relayed(
+            AgentException.Kind kind, String code, String message, String why, Advice whatToTry) {
+        return new CommandFailure(statusOf(kind), code, message, why, whatToTry, null);
     }
 
     public static CommandFailure ofAgent(AgentException failed) {
-        ExitStatus status = switch (failed.kind()) {
+        return new CommandFailure(
+                statusOf(failed.kind()), failed.code(), failed.getMessage(), null, failed.advice(), failed.path());
+    }
+
+    private static ExitStatus statusOf(AgentException.Kind kind) {
+        return switch (kind) {
             case FAILED -> ExitStatus.FAILED;
             case USAGE -> ExitStatus.USAGE;
             case NOT_FOUND -> ExitStatus.NOT_FOUND;
             case NOT_ALLOWED -> ExitStatus.NOT_ALLOWED;
             case NO_PEERS -> ExitStatus.NO_PEERS;
             case INTEGRITY -> ExitStatus.INTEGRITY;
+            case INTERRUPTED -> ExitStatus.INTERRUPTED;
         };
-
-        return new CommandFailure(status, failed.code(), failed.getMessage(), null, failed.advice(), failed.path());
     }
 
     public static CommandFailure ofDisk(FileSystemException disk) {
         String file = String.valueOf(disk.getFile());
         return switch (disk) {
-            case NoSuchFileException _ -> notFound("no-such-file", "no such file: " + file, "check the path");
+            case NoSuchFileException _ ->
+                new CommandFailure(ErrorCode.NO_SUCH_FILE, "no such file: " + file, "check the path");
             case AccessDeniedException _ ->
                 new CommandFailure(
-                        ExitStatus.NOT_ALLOWED,
-                        "file-access",
+                        statusOf(ErrorCode.FILE_ACCESS.kind()),
+                        ErrorCode.FILE_ACCESS.text(),
                         "cannot open " + file,
                         "permission denied",
                         Advice.of("check its owner and permissions"),
                         file);
             default -> ofAgent(DiskProblems.of(StoreException.of(disk, "use", Path.of(file))));
         };
+    }
+
+    /** Returns a failure with the same code and status. */
+    public CommandFailure reworded(String message, String why, Advice whatToTry) {
+        return new CommandFailure(status, code, message, why, whatToTry, null);
+    }
+
+    public CommandFailure withAdvice(Advice advice) {
+        return reworded(getMessage(), why, advice);
+    }
+
+    public boolean is(ErrorCode code) {
+        return code.text().equals(this.code);
     }
 
     /** What happened, why, and what to try, as far as that is known. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.process;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -76,8 +77,8 @@ public final class ProcessOutput extends PrintStream {
 
     /** What to tell where an answer did not get out. */
     public static CommandFailure notWritten(PrintStream stream) {
-        return CommandFailure.failed(
-                "output-closed", "cannot write to standard output", whyNotWritten(stream), Advice.NONE);
+        return new CommandFailure(
+                ErrorCode.OUTPUT_CLOSED, "cannot write to standard output", whyNotWritten(stream), Advice.NONE);
     }
 
     /** Why something could not be written, for people. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -97,8 +98,8 @@ public record Surroundings(
         Path resolved = resolve(path);
         if (!resolved.toString().matches("/dev/std(in|out|err)|/(dev/fd|proc/self)/.*")) return resolved;
         return realPath(resolved)
-                .orElseThrow(() -> CommandFailure.notFound(
-                        "file-not-found",
+                .orElseThrow(() -> new CommandFailure(
+                        ErrorCode.FILE_NOT_FOUND,
                         path + " is not a file or folder on a disk",
                         "save its data to a file first"));
     }

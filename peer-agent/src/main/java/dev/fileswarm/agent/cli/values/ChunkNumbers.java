@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
@@ -62,15 +63,15 @@ public final class ChunkNumbers {
     private static int number(String digits) {
         BigInteger number = new BigInteger(digits);
         if (number.compareTo(BigInteger.valueOf(ChunkLayout.MAX_CHUNKS)) < 0) return number.intValue();
-        throw CommandFailure.notFound(
-                "no-such-chunk", "there is no chunk " + digits, "use a number below " + ChunkLayout.MAX_CHUNKS);
+        throw new CommandFailure(
+                ErrorCode.NO_SUCH_CHUNK, "there is no chunk " + digits, "use a number below " + ChunkLayout.MAX_CHUNKS);
     }
 
     private static void requireChunk(int number, ContentId content) {
         int count = content.layout().chunkCount();
         if (number < count) return;
-        throw CommandFailure.notFound(
-                "no-such-chunk",
+        throw new CommandFailure(
+                ErrorCode.NO_SUCH_CHUNK,
                 "there is no chunk " + number,
                 count == 0 ? "the file is empty and has no chunks" : "the file has chunks 0 to " + (count - 1));
     }

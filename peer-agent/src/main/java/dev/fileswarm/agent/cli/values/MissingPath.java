@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.values;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -21,22 +21,21 @@ public final class MissingPath {
      *
      * @param kind what was expected, such as "file"
      */
-    public static CommandFailure failure(Path path, String code, String kind, String advice) {
+    public static CommandFailure failure(Path path, ErrorCode code, String kind, String advice) {
         return failure(path, code, kind, Advice.of(advice));
     }
 
-    public static CommandFailure failure(Path path, String code, String kind, Advice advice) {
+    public static CommandFailure failure(Path path, ErrorCode code, String kind, Advice advice) {
         return undecodable(path, code)
-                .orElseGet(() -> CommandFailure.notFound(
+                .orElseGet(() -> new CommandFailure(
                         code, "no such " + kind + ": " + Printable.escaped(path.toString()), advice));
     }
 
     /** Returns an error if a part of the path was not valid UTF-8, so that the path is not the one that the user gave. */
-    public static Optional<CommandFailure> undecodable(Path path, String code) {
+    public static Optional<CommandFailure> undecodable(Path path, ErrorCode code) {
         for (Path part : path) {
             if (!isUndecodable(part.toString())) continue;
             return Optional.of(new CommandFailure(
-                    ExitStatus.NOT_FOUND,
                     code,
                     "cannot open " + path,
                     "the name \"" + part + "\" is not valid UTF-8",

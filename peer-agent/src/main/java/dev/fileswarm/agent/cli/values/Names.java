@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.PeerName;
 
 /** Reads the names of peers from the command line. */
@@ -13,8 +13,7 @@ public final class Names {
             return new PeerName(text);
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(
-                    ExitStatus.USAGE,
-                    "name-invalid",
+                    ErrorCode.NAME_INVALID,
                     "invalid name \"" + text + "\"",
                     e.getMessage(),
                     "use a name such as alice or lab-7");

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -50,8 +50,7 @@ record Quantity(BigDecimal number, String unit) {
 
     private static CommandFailure ambiguous(String digits, String unit, String option) {
         return new CommandFailure(
-                ExitStatus.USAGE,
-                "usage",
+                ErrorCode.USAGE,
                 "ambiguous number \"" + digits + unit + "\" for " + option,
                 "the " + (digits.contains(",") ? "comma" : "point") + " could separate thousands or decimals",
                 "write " + asGrouped(digits) + unit + " or "

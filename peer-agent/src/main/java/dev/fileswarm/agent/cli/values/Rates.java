@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli.values;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.Limits;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -62,8 +62,7 @@ public final class Rates {
 
     private static CommandFailure tooLow(String text, String option, long bytesPerSecond) {
         return new CommandFailure(
-                ExitStatus.USAGE,
-                "usage",
+                ErrorCode.USAGE,
                 "rate \"" + text + "\" for " + option + " is too low",
                 "transfers would time out at " + Sizes.of(bytesPerSecond) + "/s",
                 "use at least " + Limits.LEAST_BYTES_PER_SECOND / 1024 + "KiB/s, or 0 for no limit");

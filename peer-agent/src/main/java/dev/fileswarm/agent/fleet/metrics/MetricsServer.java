@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.metrics;
 
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -74,9 +75,7 @@ public final class MetricsServer implements AutoCloseable {
         try {
             connector.open();
         } catch (IOException e) {
-            throw new AgentException(
-                    AgentException.Kind.FAILED,
-                    "port-unavailable",
+            throw ErrorCode.PORT_UNAVAILABLE.exception(
                     "cannot serve metrics on " + host + " port " + address.getPort() + ": "
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
                     isServerReady != null

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.rollout;
 
 import dev.fileswarm.agent.service.RolloutsService.WatchListener;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.rollout.Requirement;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot.Standing;
@@ -251,8 +252,8 @@ final class Watch {
             return report(snapshot, own.get(), isHopeless);
         }
         if (hasCopy || !isStalled(snapshot)) return Optional.empty();
-        SourceProblem none = new SourceProblem(
-                "rollout-no-source",
+        SourceProblem none = SourceProblem.of(
+                ErrorCode.ROLLOUT_NO_SOURCE,
                 "no online machine holds all of v" + request.version(),
                 "start a machine that holds it, or push its files again",
                 /* hidesCopies= */ false);

@@ -58,8 +58,7 @@ final class Server {
         this.lock = FolderLock.tryExclusive(stateFolder);
         if (lock.state() == FolderLock.State.BUSY) {
             lock.close();
-            throw new AgentException(
-                    ErrorCode.FILE_IN_USE,
+            throw ErrorCode.FILE_IN_USE.exception(
                     "another process already runs a server on this folder",
                     "stop it, or run each server with attach --run");
         }

@@ -61,10 +61,8 @@ final class Pins {
         if (kept.isPresent()) return kept.get();
         ArtifactVersion version = resolve(pin);
         if (artifacts.grants().mayRead(version.scope())) return version.withoutCopyCount();
-        throw new AgentException(
-                ErrorCode.NOT_PERMITTED,
-                "this machine is not a reader of " + version.artifact(),
-                "ask " + version.owner() + " to add it");
+        throw ErrorCode.NOT_PERMITTED.exception(
+                "this machine is not a reader of " + version.artifact(), "ask " + version.owner() + " to add it");
     }
 
     private ArtifactVersion resolve(Subscription pin) throws AgentException, IOException {

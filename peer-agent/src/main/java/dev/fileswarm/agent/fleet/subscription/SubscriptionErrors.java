@@ -18,47 +18,40 @@ final class SubscriptionErrors {
 
     static AgentException of(TrackerException failure) {
         if (failure instanceof TrackerProblemException problem && problem.is(ProblemCode.NOT_FOUND)) {
-            return new AgentException(
-                    ErrorCode.ROLLOUTS_UNSUPPORTED,
-                    "the tracker's release does not support subscriptions",
-                    "ask its operator to upgrade it");
+            return ErrorCode.ROLLOUTS_UNSUPPORTED.exception(
+                    "the tracker's release does not support subscriptions", "ask its operator to upgrade it");
         }
         return TrackerProblems.of(failure);
     }
 
     static AgentException notFound(String word) {
-        return new AgentException(
-                ErrorCode.SUBSCRIPTION_NOT_FOUND,
+        return ErrorCode.SUBSCRIPTION_NOT_FOUND.exception(
                 "no such subscription: \"" + word + "\"",
                 Advice.of("list them: ").command("subscriptions"));
     }
 
     static AgentException ambiguous(String word, List<Subscription> matches) {
-        return new AgentException(
-                ErrorCode.SUBSCRIPTION_NOT_FOUND,
+        return ErrorCode.SUBSCRIPTION_NOT_FOUND.exception(
                 "several subscriptions match \"" + word + "\"",
                 "name the folder of one: "
                         + matches.stream().map(Subscription::folder).collect(Collectors.joining(", ")));
     }
 
     static AgentException configured(Subscription subscription) {
-        return new AgentException(
-                ErrorCode.SUBSCRIPTION_CONFLICT,
+        return ErrorCode.SUBSCRIPTION_CONFLICT.exception(
                 "the subscription to " + subscription.reference() + " in " + subscription.folder()
                         + " is set in config.toml, or by --foreground",
                 "edit that file or command line, and restart the agent");
     }
 
     static AgentException supervised(Subscription subscription) {
-        return new AgentException(
-                ErrorCode.SUBSCRIPTION_CONFLICT,
+        return ErrorCode.SUBSCRIPTION_CONFLICT.exception(
                 "a running subscribe --run keeps " + subscription.reference() + " in " + subscription.folder(),
                 "stop that command first");
     }
 
     static AgentException conflict(Subscription existing) {
-        return new AgentException(
-                ErrorCode.SUBSCRIPTION_CONFLICT,
+        return ErrorCode.SUBSCRIPTION_CONFLICT.exception(
                 "this machine already keeps " + existing.reference() + " in " + existing.folder(),
                 Advice.of("a tag has one folder, and a folder one artifact; to change that, first run: ")
                         .command("unsubscribe "
@@ -67,8 +60,7 @@ final class SubscriptionErrors {
 
     /** Takes the word by which {@code unsubscribe} finds the hidden subscription. */
     static AgentException hidden(Subscription stored, String word) {
-        return new AgentException(
-                ErrorCode.SUBSCRIPTION_CONFLICT,
+        return ErrorCode.SUBSCRIPTION_CONFLICT.exception(
                 "this would replace the stored subscription to " + stored.reference() + " in " + stored.folder()
                         + ", which an entry in config.toml hides",
                 Advice.of("to give it up, first run: ").command("unsubscribe " + ShellWord.of(word)));

@@ -107,8 +107,7 @@ public record SubscriptionList(
         } catch (JacksonException e) {
             problem = " is damaged";
         }
-        throw new AgentException(
-                ErrorCode.FILE_UNREADABLE, file + problem, "restore it, or delete it and subscribe again");
+        throw ErrorCode.FILE_UNREADABLE.exception(file + problem, "restore it, or delete it and subscribe again");
     }
 
     /** Whether the home has ever had a subscription, so that the tracker may know of one. */

@@ -271,9 +271,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
             return buckets.check(prefix).withUnserved(isFollowing ? statuses.unservedIn(prefix, list) : List.of());
         } catch (AgentException e) {
             buckets.retain(list.buckets()); // the next try reads the AWS files again
-            throw new AgentException(
-                    e.kind(),
-                    e.code(),
+            throw e.reworded(
                     String.valueOf(e.getMessage()),
                     e.advice()
                             .and("; the agent reads its variables when it starts, so after changing one: ")
@@ -328,7 +326,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
 
     @GuardedBy("this")
     private void requireOpen() throws AgentException {
-        if (isClosed) throw new AgentException(ErrorCode.AGENT_ENDING, "the agent is shutting down", "try again");
+        if (isClosed) throw ErrorCode.AGENT_ENDING.exception("the agent is shutting down", "try again");
     }
 
     @Override

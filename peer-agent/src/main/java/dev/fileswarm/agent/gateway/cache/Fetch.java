@@ -69,7 +69,7 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
             log.debug("The gateway's download of {} was stopped", content);
         } catch (RuntimeException e) {
             log.error("The gateway's download of {} failed", content, e);
-            failure = new AgentException(ErrorCode.INTERNAL, "internal error", "see the agent's log");
+            failure = ErrorCode.INTERNAL.exception("internal error", "see the agent's log");
         }
     }
 

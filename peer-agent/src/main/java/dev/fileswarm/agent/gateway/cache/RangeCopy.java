@@ -129,9 +129,7 @@ final class RangeCopy {
 
     private static AgentException noSource(Fetch fetch) {
         String reason = fetch.reasonForWaiting().orElse("the sources are busy or silent");
-        return new AgentException(
-                ErrorCode.NO_SOURCE,
-                "the data is not available: " + reason,
-                "repeat the request when a peer that holds it is online");
+        return ErrorCode.NO_SOURCE.exception(
+                "the data is not available: " + reason, "repeat the request when a peer that holds it is online");
     }
 }

@@ -107,8 +107,7 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
             sendFolder(exchange, tree, folder, modified);
         } else {
             String missing = exchange.hasTrailingSlash() ? " has no folder " : " has no file ";
-            throw new AgentException(
-                    ErrorCode.FILE_NOT_FOUND, tree.version().reference() + missing + TreePaths.quote(path), "");
+            throw ErrorCode.FILE_NOT_FOUND.exception(tree.version().reference() + missing + TreePaths.quote(path), "");
         }
     }
 

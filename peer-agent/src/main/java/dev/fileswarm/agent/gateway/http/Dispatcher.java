@@ -65,7 +65,7 @@ final class Dispatcher extends Handler.Abstract {
         } catch (IOException | RuntimeException e) {
             if (e instanceof IOException lost && exchange.isCommitted()) throw lost;
             log.error("The gateway failed to answer a request", e);
-            AgentException internal = new AgentException(ErrorCode.INTERNAL, "internal error", "see the agent's log");
+            AgentException internal = ErrorCode.INTERNAL.exception("internal error", "see the agent's log");
             if (exchange.isCommitted()) throw internal;
             exchange.sendError(internal);
         }

@@ -32,8 +32,7 @@ public final class GatewayFolder {
         Path formatFile = path.resolve("format");
         if (Files.notExists(formatFile)) PrivateFiles.write(formatFile, FORMAT + "\n");
         if (!read(formatFile).equals(FORMAT)) {
-            throw new AgentException(
-                    ErrorCode.OTHER_VERSION,
+            throw ErrorCode.OTHER_VERSION.exception(
                     path + " is not in format " + FORMAT + ", which this Fileswarm reads",
                     "update Fileswarm, or delete that folder to start with an empty cache and a new token");
         }
@@ -53,9 +52,7 @@ public final class GatewayFolder {
         }
         String token = read(tokenFile());
         if (token.matches("[A-Za-z0-9._~-]{32,256}")) return token;
-        throw new AgentException(
-                AgentException.Kind.FAILED,
-                "bad-gateway-token",
+        throw ErrorCode.BAD_GATEWAY_TOKEN.exception(
                 tokenFile() + " does not hold a token of 32 to 256 letters, digits, \".\", \"_\", \"~\" or \"-\"",
                 "delete the file to get a new token");
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,7 @@ public final class GatewayServer implements AutoCloseable {
         try {
             connector.open();
         } catch (IOException e) {
-            throw new AgentException(
-                    AgentException.Kind.FAILED,
-                    "port-unavailable",
+            throw ErrorCode.PORT_UNAVAILABLE.exception(
                     "the gateway cannot listen on " + settings.bind().getHostAddress() + " port " + settings.port()
                             + ": " + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
                     "choose another with --port and --bind, or with \"gateway-port\" and \"gateway-bind\" in config.toml");

@@ -37,11 +37,8 @@ public final class Links {
     /** A tag is resolved now, so that the link does not grant the versions that are pushed later. */
     public SignedLink create(LinkRequest request) throws AgentException, IOException {
         if (request.lifetimeSeconds() < 1 || request.lifetimeSeconds() > MAX_LIFETIME.toSeconds()) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE,
-                    "usage",
-                    "a link must last between 1 second and 365 days",
-                    "use a duration such as 10m, 1h or 7d");
+            throw ErrorCode.USAGE.exception(
+                    "a link must last between 1 second and 365 days", "use a duration such as 10m, 1h or 7d");
         }
         Instant expiry = Instant.now().plusSeconds(request.lifetimeSeconds()).truncatedTo(ChronoUnit.SECONDS);
         String path = request.artifact() == null

@@ -125,8 +125,7 @@ public final class OfferedFiles {
 
     private static File only(String word, List<File> files) throws AgentException {
         if (files.isEmpty()) {
-            throw new AgentException(
-                    ErrorCode.FILE_NOT_FOUND,
+            throw ErrorCode.FILE_NOT_FOUND.exception(
                     "nobody offers " + TreePaths.quote(word),
                     Advice.of("see what is offered: ").command("list"));
         }

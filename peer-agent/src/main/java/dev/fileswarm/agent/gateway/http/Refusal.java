@@ -14,7 +14,7 @@ public final class Refusal extends AgentException {
     }
 
     public Refusal(int status, String message, Advice advice) {
-        super(Kind.FAILED, "http-" + status, message, advice);
+        super(Kind.FAILED, "http-" + status, message, advice, null);
         this.status = status;
     }
 
@@ -28,7 +28,7 @@ public final class Refusal extends AgentException {
             case NOT_FOUND -> 404;
             case INTEGRITY -> 502;
             // The client has been admitted, so it is the tracker or the swarm that fails or refuses.
-            case NO_PEERS, NOT_ALLOWED, FAILED -> 503;
+            case NO_PEERS, NOT_ALLOWED, FAILED, INTERRUPTED -> 503;
         };
     }
 }

@@ -58,9 +58,7 @@ public final class ServedArtifacts {
         ResolvedVersion resolved = artifacts.lookup().resolve(reference, reading);
         Reference artifact = resolved.version().artifact();
         if (isServed(resolved.version()) && (resolved.cached() || !isHidden(artifact))) return resolved.version();
-        throw new AgentException(
-                AgentException.Kind.NOT_ALLOWED,
-                "not-allowed",
+        throw ErrorCode.NOT_ALLOWED.exception(
                 artifact + " is private, and this gateway does not serve it",
                 "to serve it to all of the gateway's clients, restart the gateway with --private "
                         + ShellWord.of(artifact));
@@ -134,9 +132,7 @@ public final class ServedArtifacts {
     }
 
     private static AgentException notFound(Reference reference) {
-        return new AgentException(
-                AgentException.Kind.NOT_FOUND,
-                ProblemCode.ARTIFACT_NOT_FOUND,
+        return ErrorCode.ARTIFACT_NOT_FOUND.exception(
                 "There is no artifact " + reference.withSelector(Reference.Tag.LATEST)
                         + ". Check the name: case matters.",
                 "see /artifacts/; a private artifact is served only by a reader's gateway with the option --private");

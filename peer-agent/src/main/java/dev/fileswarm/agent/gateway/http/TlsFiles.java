@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,6 +117,6 @@ public record TlsFiles(Path certificate, Path key) {
     }
 
     private static AgentException unusable(String message, String advice) {
-        return new AgentException(AgentException.Kind.FAILED, "bad-certificate", message, advice);
+        return ErrorCode.BAD_CERTIFICATE.exception(message, advice);
     }
 }

@@ -46,8 +46,7 @@ final class FileDownload {
         for (int i = 0; i < MAX_VERIFICATIONS; i++) {
             if (retries.run("download " + name, copy::sizeBytes, this::completeAndVerify)) return receivedBytes;
         }
-        throw new AgentException(
-                ErrorCode.INTEGRITY,
+        throw ErrorCode.IMPORT_MISMATCH.exception(
                 name + " does not match the hash that the hub lists for it",
                 Advice.toRepeat(
                         "a proxy or mirror may be altering files; run the command again, or try another HF_ENDPOINT"));

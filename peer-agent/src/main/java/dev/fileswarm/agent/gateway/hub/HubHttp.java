@@ -52,8 +52,7 @@ final class HubHttp implements AutoCloseable {
         String text = environment.getOrDefault("HF_ENDPOINT", "").strip();
         HttpUrl url = HttpUrl.parse(text.isEmpty() ? DEFAULT_ENDPOINT : text);
         if (url != null && url.username().isEmpty() && url.query() == null) return url;
-        throw new AgentException(
-                ErrorCode.BAD_HUB_SETTING,
+        throw ErrorCode.BAD_HUB_SETTING.exception(
                 "HF_ENDPOINT is not the address of a hub",
                 "set it to https://HOST[:PORT][/PATH] without a user name, or unset it");
     }
@@ -117,8 +116,7 @@ final class HubHttp implements AutoCloseable {
             return client.newCall(request).execute();
         } catch (SSLHandshakeException | SSLPeerUnverifiedException e) {
             if (e instanceof SSLHandshakeException && !(e.getCause() instanceof CertificateException)) throw e;
-            throw new AgentException(
-                    ErrorCode.HUB_UNAVAILABLE,
+            throw ErrorCode.HUB_UNAVAILABLE.exception(
                     "the certificate of " + request.url().host() + " is not trusted",
                     "if your network has its own certificate authority, name its PEM file in SSL_CERT_FILE");
         } catch (IOException e) {
@@ -126,16 +124,14 @@ final class HubHttp implements AutoCloseable {
             String message = String.valueOf(e.getMessage());
             if (message.equals("Failed to authenticate with proxy")) throw proxyNeedsPassword();
             if (!message.matches("Unexpected response code for CONNECT: 40[135]")) throw e;
-            throw new AgentException(
-                    ErrorCode.HUB_DENIED,
+            throw ErrorCode.HUB_DENIED.exception(
                     "the proxy refuses to connect to " + request.url().host(),
                     "ask its operator to allow that host, or check the proxy variables");
         }
     }
 
     private static AgentException proxyNeedsPassword() {
-        return new AgentException(
-                ErrorCode.HUB_DENIED,
+        return ErrorCode.HUB_DENIED.exception(
                 "the proxy demands a valid user name and password",
                 "put them into the proxy variable: http://USER:PASSWORD@HOST:PORT");
     }
@@ -148,8 +144,7 @@ final class HubHttp implements AutoCloseable {
             case 401, 403 -> new HubRefusalException(denied(subject, answer), response, token != null);
             case 404 ->
                 new HubRefusalException(
-                        new AgentException(
-                                ErrorCode.HUB_NOT_FOUND,
+                        ErrorCode.HUB_NOT_FOUND.exception(
                                 "cannot find " + subject + ": " + answer,
                                 "check the name and the revision; a data set is named hf://datasets/ORG/REPO"),
                         response,
@@ -161,8 +156,7 @@ final class HubHttp implements AutoCloseable {
 
     /** Without a token, the hub refuses a repository that does not exist just as it refuses a private one. */
     AgentException denied(String subject, String reason) {
-        return new AgentException(
-                ErrorCode.HUB_DENIED,
+        return ErrorCode.HUB_DENIED.exception(
                 "no access to " + subject + ": " + reason,
                 token == null
                         ? "check the name; for a gated or private repository, set HF_TOKEN or run: hf auth login"
@@ -175,8 +169,7 @@ final class HubHttp implements AutoCloseable {
     }
 
     static AgentException invalidAnswer(String reason) {
-        return new AgentException(
-                ErrorCode.HUB_INVALID_ANSWER,
+        return ErrorCode.HUB_INVALID_ANSWER.exception(
                 "cannot use the hub's answer: " + reason,
                 "check that HF_ENDPOINT and the proxy variables lead to a Hugging Face hub");
     }

@@ -20,7 +20,7 @@ public final class HubRefusalException extends AgentException {
     private final Meaning meaning;
 
     HubRefusalException(AgentException refusal, Response response, boolean hasToken) {
-        super(refusal.kind(), refusal.code(), refusal.getMessage(), refusal.advice());
+        super(refusal.kind(), refusal.code(), refusal.getMessage(), refusal.advice(), null);
         this.meaning = meaningOf(response, hasToken);
     }
 

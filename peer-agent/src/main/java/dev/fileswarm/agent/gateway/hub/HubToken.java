@@ -19,10 +19,8 @@ public final class HubToken {
         this.value = value.strip();
         this.source = source;
         if (this.value.matches("[!-~]+")) return;
-        throw new AgentException(
-                ErrorCode.BAD_HUB_SETTING,
-                source + " contains spaces or characters that no token has",
-                "copy the token again, or remove it");
+        throw ErrorCode.BAD_HUB_SETTING.exception(
+                source + " contains spaces or characters that no token has", "copy the token again, or remove it");
     }
 
     /** Fails if the token is malformed. A file that cannot be read counts as no token. */

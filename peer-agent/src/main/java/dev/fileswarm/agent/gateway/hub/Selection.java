@@ -31,9 +31,8 @@ record Selection(List<HubFile> included, List<HubFile> omitted) {
         }
         if (hasMatch) return new Selection(included, omitted);
         throw files.isEmpty()
-                ? new AgentException(ErrorCode.HUB_NOT_FOUND, source + " has no files", "check the revision")
-                : new AgentException(
-                        ErrorCode.HUB_NOT_FOUND,
+                ? ErrorCode.HUB_NOT_FOUND.exception(source + " has no files", "check the revision")
+                : ErrorCode.HUB_NOT_FOUND.exception(
                         "no file of " + source + " matches the patterns",
                         "check --include and --exclude; one of its files is "
                                 + TreePaths.quote(files.getLast().path()));

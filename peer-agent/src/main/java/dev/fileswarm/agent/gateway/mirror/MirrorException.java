@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.mirror;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.gateway.hub.HubUnavailableException;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
@@ -55,7 +56,7 @@ public final class MirrorException extends AgentException {
     }
 
     MirrorException(Reason reason, Obstacle obstacle) {
-        super(Kind.FAILED, reason.text(), obstacle.text(), "");
+        super(Kind.FAILED, reason.text(), obstacle.text(), Advice.NONE, null);
         this.obstacle = obstacle;
         this.reason = reason;
     }

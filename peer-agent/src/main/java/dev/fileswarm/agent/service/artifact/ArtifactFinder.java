@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.text.Typos;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
@@ -42,15 +43,11 @@ public final class ArtifactFinder {
     public PeerName onlyOwner(Reference reference, List<PeerName> owners) throws AgentException {
         if (owners.size() == 1) return owners.getFirst();
         if (owners.isEmpty()) {
-            throw new AgentException(
-                    AgentException.Kind.NOT_FOUND,
-                    ProblemCode.ARTIFACT_NOT_FOUND,
+            throw ErrorCode.ARTIFACT_NOT_FOUND.exception(
                     "there is no artifact named \"" + reference.name() + "\"",
                     suggestArtifact(reference).orElse(TrackerProblems.LIST_ARTIFACTS));
         }
-        throw new AgentException(
-                AgentException.Kind.USAGE,
-                "ambiguous-reference",
+        throw ErrorCode.AMBIGUOUS_REFERENCE.exception(
                 "several owners have an artifact named \"" + reference.name() + "\"",
                 owners.stream()
                         .map(owner -> owner + "/" + reference)
@@ -73,7 +70,7 @@ public final class ArtifactFinder {
                         .and("), or remove them with it (--force)");
             default -> general.advice();
         };
-        return new AgentException(general.kind(), general.code(), problem.detail(), advice);
+        return general.reworded(problem.detail(), advice);
     }
 
     /** Advice that names another owner's artifact of the same name, or else one with a similar name. */

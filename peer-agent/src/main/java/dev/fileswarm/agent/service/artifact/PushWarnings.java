@@ -37,8 +37,7 @@ public final class PushWarnings {
         if (shrinkage != null) warnings.add(shrinkage);
         warnings.forEach(listener);
         if (warnings.isEmpty() || !request.strict()) return;
-        throw new AgentException(
-                ErrorCode.UNSAFE_PUSH,
+        throw ErrorCode.UNSAFE_PUSH.exception(
                 "nothing was pushed, because " + request.path() + " has " + Count.of(warnings.size(), "warning"),
                 "fix the files, or push without --strict if they are as intended");
     }

@@ -65,8 +65,7 @@ public final class ShrinkGuard {
         if (current == null || current.files() == 0) return isEmpty ? emptiness : null;
         String former = ArtifactVersion.of(current).reference();
         if (empties(current, scan.fileCount(), scan.totalFileBytes())) {
-            throw new AgentException(
-                    ErrorCode.EMPTY_PUSH,
+            throw ErrorCode.EMPTY_PUSH.exception(
                     emptiness + "; pushing it would delete the contents of " + former + " ("
                             + Count.of(current.files(), "file") + ") on every receiver",
                     "check the path, the exclusions and that the disk is mounted; to push it anyway, add --allow-empty");
@@ -82,8 +81,7 @@ public final class ShrinkGuard {
     public void checkMove(SignedVersion next, Reference.Tag tag) throws AgentException, TrackerException {
         SignedVersion current = current(next.owner(), next.name(), tag);
         if (current == null || !empties(current, next.files(), next.size())) return;
-        throw new AgentException(
-                ErrorCode.EMPTY_PUSH,
+        throw ErrorCode.EMPTY_PUSH.exception(
                 ArtifactVersion.of(next).reference() + " has no data; moving " + tag
                         + " to it would delete the contents of "
                         + ArtifactVersion.of(current).reference() + " (" + Count.of(current.files(), "file")

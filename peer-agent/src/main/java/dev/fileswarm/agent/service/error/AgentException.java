@@ -11,51 +11,47 @@ public class AgentException extends Exception {
         NOT_FOUND,
         NOT_ALLOWED,
         NO_PEERS,
-        INTEGRITY
+        INTEGRITY,
+        /** Only for the failures of commands: earlier releases cannot read it from the local API. */
+        INTERRUPTED
     }
 
     private final Kind kind;
     private final String code;
-    private final ErrorCode errorCode; // null for a code that has no constant
     private final transient Advice advice;
     private final String path;
 
-    /**
-     * @param code a stable word for programs, such as {@code file-not-found}
-     * @param advice what to try; empty where there is nothing to try
-     */
-    public AgentException(Kind kind, String code, String message, Advice advice) {
-        this(kind, code, message, advice, null);
-    }
-
-    /** @param path the file or folder that the file system refused; null for other failures */
-    public AgentException(Kind kind, String code, String message, Advice advice, String path) {
+    /** Takes any code, such as one of the gateway's HTTP answers. {@code ArchitectureTest} lists the callers. */
+    protected AgentException(Kind kind, String code, String message, Advice advice, String path) {
         super(message);
         this.kind = kind;
         this.code = code;
-        this.errorCode = ErrorCode.parse(code);
         this.advice = advice;
         this.path = path;
     }
 
-    /** @param advice what to try; empty where there is nothing to try */
-    public AgentException(ErrorCode code, String message, Advice advice) {
-        this(code.kind(), code.text(), message, advice);
+    AgentException(ErrorCode code, String message, Advice advice, String path) {
+        this(code.kind(), code.text(), message, advice, path);
+        if (kind == Kind.INTERRUPTED) throw new IllegalArgumentException(code + " is only for commands");
     }
 
-    /** For advice that names no command. */
-    public AgentException(Kind kind, String code, String message, String advice) {
-        this(kind, code, message, Advice.of(advice));
+    protected AgentException(ErrorCode code, String message, Advice advice) {
+        this(code, message, advice, null);
     }
 
-    /** For advice that names no command. */
-    public AgentException(ErrorCode code, String message, String advice) {
-        this(code, message, Advice.of(advice));
+    /** Passes on an error of a tracker or of another release, whose code may be missing from {@link ErrorCode}. */
+    public static AgentException relayed(Kind kind, String code, String message, Advice advice, String path) {
+        return new AgentException(kind, code, message, advice, path);
+    }
+
+    /** Returns an error with the same code and kind. */
+    public AgentException reworded(String message, Advice advice) {
+        return new AgentException(kind, code, message, advice, null);
     }
 
     /** Whether this is the given error, also after it has crossed the local API. */
     public boolean is(ErrorCode code) {
-        return errorCode == code;
+        return code.text().equals(this.code);
     }
 
     public Kind kind() {

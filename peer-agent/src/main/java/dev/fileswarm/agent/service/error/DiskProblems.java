@@ -39,11 +39,6 @@ public final class DiskProblems {
         };
         return problem.kind() == StoreException.Kind.KEPT_FILE_DAMAGED
                 ? new KeptFileDamagedException(problem.problem(), problem.advice())
-                : new AgentException(
-                        code.kind(),
-                        code.text(),
-                        problem.problem(),
-                        problem.advice(),
-                        Objects.toString(problem.path(), null));
+                : new AgentException(code, problem.problem(), problem.advice(), Objects.toString(problem.path(), null));
     }
 }

@@ -37,23 +37,30 @@ public final class TrackerProblems {
     public static AgentException of(TrackerException failure) {
         return switch (failure) {
             case TrackerProblemException problem ->
-                new AgentException(kindOf(problem), problem.code(), messageOf(problem), adviceFor(problem));
+                AgentException.relayed(
+                        TrackerCaller.AGENT.kindOf(problem),
+                        problem.code(),
+                        messageOf(problem),
+                        adviceFor(problem),
+                        null);
             case TrackerUnreachableException gone ->
-                new AgentException(
-                        AgentException.Kind.FAILED, "tracker-unreachable", gone.getMessage(), gone.whatToCheck());
+                ErrorCode.TRACKER_UNREACHABLE.exception(gone.getMessage(), gone.whatToCheck());
             case TrackerUntrustedException untrusted ->
-                new AgentException(
-                        AgentException.Kind.INTEGRITY,
-                        "tracker-untrusted",
-                        untrusted.getMessage(),
-                        "ask the tracker's operator for its join link");
+                ErrorCode.TRACKER_UNTRUSTED.exception(
+                        untrusted.getMessage(), "ask the tracker's operator for its join link");
             case UnreadableAnswerException odd ->
-                new AgentException(
-                        AgentException.Kind.FAILED,
-                        "not-a-tracker",
+                ErrorCode.NOT_A_TRACKER.exception(
                         odd.getMessage(),
                         Advice.of("check the tracker's address: ").command("paths"));
         };
+    }
+
+    /** The tracker has refused a starting agent. Whatever the code, the agent is not allowed in. */
+    public static AgentException ofSignIn(TrackerException refusal) {
+        String message = "the tracker rejected this machine: " + refusal.getMessage();
+        return refusal instanceof TrackerProblemException problem
+                ? AgentException.relayed(AgentException.Kind.NOT_ALLOWED, problem.code(), message, Advice.NONE, null)
+                : ErrorCode.TRACKER_REFUSED.exception(message, "");
     }
 
     /**
@@ -66,8 +73,7 @@ public final class TrackerProblems {
         try {
             List<String> outdated = tracker.trackersWithout(feature);
             if (outdated.isEmpty()) return;
-            throw new AgentException(
-                    ErrorCode.TRACKER_TOO_OLD,
+            throw ErrorCode.TRACKER_TOO_OLD.exception(
                     "the tracker at " + String.join(", ", outdated) + " is too old for " + what,
                     "ask its operator to upgrade every tracker of the cluster");
         } catch (TrackerException e) {
@@ -78,23 +84,6 @@ public final class TrackerProblems {
     /** For a missing session, the tracker's own text addresses callers of the REST API. */
     private static String messageOf(TrackerProblemException problem) {
         return problem.is(ProblemCode.NOT_SIGNED_IN) ? "the agent is not signed in" : problem.detail();
-    }
-
-    private static AgentException.Kind kindOf(TrackerProblemException problem) {
-        return switch (problem.code()) {
-            case ProblemCode.YOURSELF,
-                    ProblemCode.EMPTY_MESSAGE,
-                    ProblemCode.MESSAGE_TOO_LONG,
-                    ProblemCode.NAME_INVALID,
-                    ProblemCode.VALIDATION_FAILED -> AgentException.Kind.USAGE;
-            case ProblemCode.PEER_OFFLINE -> AgentException.Kind.NO_PEERS;
-            default ->
-                switch (problem.status()) {
-                    case 401, 403 -> AgentException.Kind.NOT_ALLOWED;
-                    case 404 -> AgentException.Kind.NOT_FOUND;
-                    default -> AgentException.Kind.FAILED;
-                };
-        };
     }
 
     private static Advice adviceFor(TrackerProblemException problem) {

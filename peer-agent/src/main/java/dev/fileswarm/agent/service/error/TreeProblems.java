@@ -21,20 +21,19 @@ public final class TreeProblems {
             case NOT_SHAREABLE -> ErrorCode.FILE_REFUSED;
             case OVER_LIMIT -> ErrorCode.TREE_TOO_LARGE;
         };
-        return new AgentException(code, failure.getMessage(), failure.advice());
+        return code.exception(failure.getMessage(), failure.advice());
     }
 
     /** Refuses the version with this reference because of its index. */
     public static AgentException of(InvalidIndexException failure, String reference) {
-        return new AgentException(
-                ErrorCode.INVALID_INDEX,
+        return ErrorCode.INVALID_INDEX.exception(
                 reference + " is refused: " + failure.getMessage(),
                 "ask its owner to push it again; fetching it again cannot help");
     }
 
     /** Reports a malformed {@code --include} or {@code --exclude} pattern. */
     public static AgentException badPattern(IllegalArgumentException failure) {
-        return new AgentException(
-                ErrorCode.BAD_PATTERN, String.valueOf(failure.getMessage()), "patterns have the syntax of .gitignore");
+        return ErrorCode.BAD_PATTERN.exception(
+                String.valueOf(failure.getMessage()), "patterns have the syntax of .gitignore");
     }
 }

@@ -18,7 +18,7 @@ public final class UserInput {
         try {
             return parser.get();
         } catch (IllegalArgumentException e) {
-            throw new AgentException(code, String.valueOf(e.getMessage()), advice);
+            throw code.exception(String.valueOf(e.getMessage()), advice);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.service.artifact.ArtifactFinder;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -35,9 +36,7 @@ final class ArtifactCalls {
     Reference own(Reference reference, String action) throws AgentException {
         PeerName owner = ownerOf(reference);
         if (owner.equals(self)) return new Reference(self, reference.name(), reference.selector());
-        throw new AgentException(
-                AgentException.Kind.NOT_ALLOWED,
-                "not-allowed",
+        throw ErrorCode.NOT_ALLOWED.exception(
                 "only " + owner + " can " + action + " " + owner + "/" + reference.name() + ", and you are " + self,
                 "ask " + owner + " to make the change");
     }
@@ -57,18 +56,13 @@ final class ArtifactCalls {
 
     AgentException explain(TrackerException failure, Reference reference) {
         if (failure instanceof TrackerProblemException problem && problem.is(ProblemCode.NOT_FOUND)) {
-            return new AgentException(
-                    AgentException.Kind.NOT_FOUND,
-                    "artifacts-unsupported",
-                    "the tracker's release does not support artifacts",
-                    "ask its operator to upgrade it");
+            return ErrorCode.ARTIFACTS_UNSUPPORTED.exception(
+                    "the tracker's release does not support artifacts", "ask its operator to upgrade it");
         }
         if (failure instanceof TrackerProblemException problem
                 && problem.is(ProblemCode.ARTIFACT_NOT_FOUND)
                 && grants.isRevoked(reference)) {
-            return new AgentException(
-                    AgentException.Kind.NOT_FOUND,
-                    problem.code(),
+            return ErrorCode.ARTIFACT_NOT_FOUND.exception(
                     "there is no artifact " + reference.withSelector(Reference.Tag.LATEST)
                             + " for this machine, which is no longer one of its readers",
                     "ask " + reference.owner() + " to add it again");

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
@@ -94,9 +95,7 @@ final class GoodVersions {
         String state = history.endsWithRollback() && !further
                 ? " is already back at v" + current.version().number()
                 : " is v" + current.version().number() + " and has no earlier good version to go back to";
-        return new AgentException(
-                AgentException.Kind.FAILED,
-                "no-previous-version",
+        return ErrorCode.NO_PREVIOUS_VERSION.exception(
                 tag + state,
                 goFurther
                         .and("name a version: ")

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -126,15 +127,11 @@ final class OwnerKeys {
     private AgentException keyChanged(PeerName owner) {
         String required = fingerprintOf(owner);
         if (required == null || owner.equals(self))
-            return new AgentException(
-                    AgentException.Kind.INTEGRITY,
-                    "key-changed",
+            return ErrorCode.KEY_CHANGED.exception(
                     owner + " has a different key than the one that this machine has pinned",
                     KnownPeers.howToAccept(owner));
         String source = ofGateway.containsKey(owner) ? "--trust or gateway-trust" : "the setting \"fingerprints\"";
-        return new AgentException(
-                AgentException.Kind.INTEGRITY,
-                "key-changed",
+        return ErrorCode.KEY_CHANGED.exception(
                 "the key of " + owner + " does not have the fingerprint " + required,
                 Advice.of("compare " + source + " with what this prints on " + owner + ": ")
                         .commandForOthers("fingerprint"));

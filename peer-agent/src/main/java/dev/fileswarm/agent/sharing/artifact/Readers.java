@@ -9,7 +9,6 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
@@ -88,9 +87,7 @@ public final class Readers implements ReadersService {
         Reference reference = new Reference(owner, given.name(), Reference.Tag.LATEST);
         try {
             ReaderList list = read(owner, given.name())
-                    .orElseThrow(() -> new AgentException(
-                            AgentException.Kind.NOT_FOUND,
-                            ProblemCode.READERS_NOT_FOUND,
+                    .orElseThrow(() -> ErrorCode.READERS_NOT_FOUND.exception(
                             reference + " has no readers to confirm",
                             Advice.of("check the name, or add them: ")
                                     .command("readers " + ShellWord.of(reference) + " add NAME")));
@@ -146,17 +143,14 @@ public final class Readers implements ReadersService {
         else
             advice = Advice.of("check the readers with " + artifact.owner() + ", then run: ")
                     .command("readers " + ShellWord.of(artifact) + " confirm");
-        return new AgentException(
-                ErrorCode.READERS_UNCONFIRMED,
+        return ErrorCode.READERS_UNCONFIRMED.exception(
                 "the tracker has lost changes to who may read " + artifact + ", as after a restore from a backup"
                         + (gained.isEmpty() ? "" : "; " + String.join(", ", gained) + " can read it again"),
                 advice);
     }
 
     private static AgentException listLost(Reference artifact) {
-        return new AgentException(
-                AgentException.Kind.NOT_FOUND,
-                ProblemCode.READERS_NOT_FOUND,
+        return ErrorCode.READERS_NOT_FOUND.exception(
                 artifact + " was private, but the tracker has no readers for it, so this version would be public",
                 "the tracker may have been downgraded or restored from a backup; the owner can name the readers again with --readers");
     }

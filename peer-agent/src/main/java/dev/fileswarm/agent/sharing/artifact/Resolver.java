@@ -282,15 +282,13 @@ final class Resolver {
     }
 
     private static AgentException noFallback(Reference asked, SignedVersion halted) {
-        return new AgentException(
-                ErrorCode.ROLLOUT_HALTED,
+        return ErrorCode.ROLLOUT_HALTED.exception(
                 "the rollout of v" + halted.number() + " to " + asked + " is halted, and there is no previous version",
                 statusOrNumber(asked, halted));
     }
 
     private static AgentException notReleased(Reference asked, SignedVersion version) {
-        return new AgentException(
-                ErrorCode.NOT_RELEASED,
+        return ErrorCode.NOT_RELEASED.exception(
                 asked.withSelector(new Reference.Version(version.number()))
                         + " is not released, and there is no earlier good version",
                 statusOrNumber(asked, version));
@@ -309,9 +307,7 @@ final class Resolver {
                 ? "that tag removed"
                 : "a later move to v" + known.version().number();
         String remedy = known.removed() ? " to remove the tag and set it again" : " to push the current files again";
-        return new AgentException(
-                AgentException.Kind.INTEGRITY,
-                "tag-replayed",
+        return ErrorCode.TAG_REPLAYED.exception(
                 "the tracker says that " + reference + " is v" + offered.number() + ", but this machine has seen "
                         + seen,
                 "the tracker may have been restored from a backup; ask " + offered.owner() + remedy

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.artifact;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -23,9 +24,7 @@ final class StrategyCheck {
         if (group == null && strategy.batch() == null && !strategy.pause()) return;
         TrackerProblems.requireFeature(tracker, TrackerFeature.ROLLOUT_BATCHES, "--batch, --pause and --canary @GROUP");
         if (group != null && !tracker.rollouts().hasSubscriberIn(group, artifact.owner(), artifact.name(), tag)) {
-            throw new AgentException(
-                    AgentException.Kind.NOT_FOUND,
-                    "no-canaries",
+            throw ErrorCode.NO_CANARIES.exception(
                     "no machine in @" + group + " subscribes to " + artifact.reference(tag),
                     Advice.of(
                                     "check the group's name and, for a private artifact, its readers; or have the operator add a subscriber: ")

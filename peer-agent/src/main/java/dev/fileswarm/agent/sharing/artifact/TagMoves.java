@@ -136,8 +136,7 @@ public final class TagMoves {
     }
 
     private static AgentException movedAgain(Reference tag) {
-        return new AgentException(
-                ErrorCode.ROLLOUT_SUPERSEDED,
+        return ErrorCode.ROLLOUT_SUPERSEDED.exception(
                 tag + " has moved again",
                 Advice.of("see the new rollout: ").command("rollout status " + ShellWord.of(tag)));
     }

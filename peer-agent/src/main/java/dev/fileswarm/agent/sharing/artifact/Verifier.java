@@ -130,8 +130,7 @@ final class Verifier {
                 .findFirst()
                 .orElseThrow(() -> badSignature(asked.toString()));
         if (chain.boundsOf(signer, version.name()).filter(isWithin).isPresent()) return;
-        throw new AgentException(
-                ErrorCode.NOT_A_WRITER,
+        throw ErrorCode.NOT_A_WRITER.exception(
                 asked + " is signed by a former key of " + version.owner() + ", who has disowned it",
                 "ask " + version.owner() + " to push or tag again");
     }
@@ -143,33 +142,24 @@ final class Verifier {
         boolean hasChanged =
                 known.isPresent() ? !known.get().equals(version.tree()) : history.contradictsCondensed(version);
         if (!hasChanged) return;
-        throw new AgentException(
-                AgentException.Kind.INTEGRITY,
-                "version-changed",
+        throw ErrorCode.VERSION_CHANGED.exception(
                 ArtifactVersion.of(version).reference() + " was " + known.orElse("another tree")
                         + ", but the tracker now says " + version.tree(),
                 "the number was used twice; ask " + version.owner() + " to push a new version");
     }
 
     private static AgentException notAWriter(Reference asked, String writer, String reason) {
-        return new AgentException(
-                ErrorCode.NOT_A_WRITER,
+        return ErrorCode.NOT_A_WRITER.exception(
                 asked + " is signed by " + Printable.excerpt(writer) + ", who " + reason,
                 "ask " + asked.owner() + " to push or tag again, or to add the writer");
     }
 
     static AgentException badSignature(String subject) {
-        return new AgentException(
-                AgentException.Kind.INTEGRITY,
-                "bad-signature",
-                "the signature of " + subject + " is invalid",
-                ASK_OPERATOR);
+        return ErrorCode.BAD_SIGNATURE.exception("the signature of " + subject + " is invalid", ASK_OPERATOR);
     }
 
     static AgentException wrongAnswer(String subject) {
-        return new AgentException(
-                AgentException.Kind.INTEGRITY,
-                "wrong-version",
+        return ErrorCode.WRONG_VERSION.exception(
                 "the tracker answered a request for " + subject + " with a different artifact, version or tag",
                 ASK_OPERATOR);
     }

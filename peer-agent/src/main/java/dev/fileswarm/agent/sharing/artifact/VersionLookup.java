@@ -5,12 +5,12 @@ import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.artifact.SignedWriters;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -154,9 +154,7 @@ public final class VersionLookup {
         try {
             PeerKey key = tracker.peer(owner).key();
             if (key == null) {
-                throw new AgentException(
-                        AgentException.Kind.NOT_FOUND,
-                        ProblemCode.UNKNOWN_PEER,
+                throw ErrorCode.UNKNOWN_PEER.exception(
                         owner + " has no key, and so cannot sign versions",
                         Advice.of("check the name: ").command("who"));
             }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -97,6 +98,6 @@ final class WriteRights {
     }
 
     private static AgentException notAllowed(String message, Advice advice) {
-        return new AgentException(AgentException.Kind.NOT_ALLOWED, "not-allowed", message, advice);
+        return ErrorCode.NOT_ALLOWED.exception(message, advice);
     }
 }

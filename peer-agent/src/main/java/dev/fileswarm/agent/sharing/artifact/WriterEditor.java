@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.artifact.WriterChange;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.artifact.SignedWriters;
@@ -61,9 +62,7 @@ final class WriterEditor {
     synchronized WriterChange remove(ArtifactName name, PeerName peer) throws AgentException, IOException {
         WriterLists.Verified current = lists.current(self, name);
         if (current.named(peer.value()).isEmpty()) {
-            throw new AgentException(
-                    AgentException.Kind.NOT_FOUND,
-                    "writer-not-found",
+            throw ErrorCode.WRITER_NOT_FOUND.exception(
                     peer + " is not a writer of " + self + "/" + name,
                     Advice.of("list the writers: ").command("writers " + ShellWord.of(name)));
         }

@@ -65,8 +65,7 @@ final class WriterLists {
             accept(owner, name, answer.get());
             keys.requirePinned(owner, key);
         } else if (onRecord(owner, key, name).counter() == 0) {
-            throw new AgentException(
-                    ErrorCode.WRITERS_PENDING,
+            throw ErrorCode.WRITERS_PENDING.exception(
                     "the new key of " + owner + " has not signed the writers of " + owner + "/" + name + " yet",
                     "try again; if this lasts, ask " + owner + " to repeat the join that replaced the key");
         }

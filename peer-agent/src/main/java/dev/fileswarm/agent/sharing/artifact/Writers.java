@@ -3,7 +3,7 @@ package dev.fileswarm.agent.sharing.artifact;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.artifact.WriterChange;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -61,11 +61,8 @@ public final class Writers {
             throws AgentException, IOException {
         Reference own = calls.own(artifact, "change the writers of");
         if (name.equals(self)) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE,
-                    ProblemCode.YOURSELF,
-                    "you own " + own + ", and so can always push to it",
-                    "name another machine");
+            throw ErrorCode.YOURSELF.exception(
+                    "you own " + own + ", and so can always push to it", "name another machine");
         }
         return change(own, () -> editor.add(own.name(), name, key.run()));
     }

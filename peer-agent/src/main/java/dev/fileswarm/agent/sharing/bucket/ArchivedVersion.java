@@ -60,8 +60,7 @@ public final class ArchivedVersion {
                 .toList();
         if (keys.isEmpty()) throw absent(address, all);
         if (keys.size() > 1)
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE,
+            throw ErrorCode.BAD_REFERENCE.exception(
                     "the archive has several records of " + address.name(),
                     "name one of "
                             + keys.stream().map(key -> key.path().toString()).collect(Collectors.joining(", ")));
@@ -82,8 +81,7 @@ public final class ArchivedVersion {
                 .limit(MAX_NAMED_VERSIONS)
                 .map(number -> "v" + number)
                 .collect(Collectors.joining(", "));
-        return new AgentException(
-                ErrorCode.OBJECT_NOT_FOUND,
+        return ErrorCode.OBJECT_NOT_FOUND.exception(
                 address.parent() + " has no " + address.name(),
                 "name one of " + newest + (numbers.size() > MAX_NAMED_VERSIONS ? ", or an older version" : ""));
     }

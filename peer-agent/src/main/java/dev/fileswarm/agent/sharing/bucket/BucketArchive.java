@@ -180,7 +180,7 @@ public final class BucketArchive implements AutoCloseable {
 
     /** The copy may be another subscription's, or a pushed folder. The next try downloads the version. */
     private static AgentException localCopyGone() {
-        return new AgentException(ErrorCode.NO_SOURCE, "the copy on this machine has changed during the upload", "");
+        return ErrorCode.NO_SOURCE.exception("the copy on this machine has changed during the upload", "");
     }
 
     /** Stores the tags whose versions are in the bucket. Until then, a tag's former move keeps its versions. */

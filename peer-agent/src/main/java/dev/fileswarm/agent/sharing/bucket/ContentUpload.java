@@ -65,10 +65,8 @@ final class ContentUpload {
         }
         byte[] encoded = map.encode();
         if (encoded.length > ObjectMap.MAX_BYTES)
-            throw new AgentException(
-                    ErrorCode.TREE_TOO_LARGE,
-                    "the version is too large for an archive in a bucket",
-                    "split it into several artifacts");
+            throw ErrorCode.TREE_TOO_LARGE.exception(
+                    "the version is too large for an archive in a bucket", "split it into several artifacts");
         AtomicLong doneBytes = new AtomicLong();
         ParallelRequests.forEach(IntStream.range(0, map.count()).boxed().toList(), CONNECTIONS, number -> {
             StoredObject object = prefix.object(scope, map.id(number));
@@ -125,7 +123,6 @@ final class ContentUpload {
 
     private static AgentException damaged(ContentSource source) {
         source.doubted();
-        return new AgentException(
-                ErrorCode.INTEGRITY, "the local copy of the version is damaged", "check this machine's disk");
+        return ErrorCode.INTEGRITY.exception("the local copy of the version is damaged", "check this machine's disk");
     }
 }

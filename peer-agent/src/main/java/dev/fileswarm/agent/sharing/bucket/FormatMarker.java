@@ -30,10 +30,8 @@ final class FormatMarker {
         } catch (ColdObjectException e) {
             return; // each record states its format too
         }
-        throw new AgentException(
-                ErrorCode.BUCKET_UNSUPPORTED,
-                path + " does not say format " + FORMAT,
-                "upgrade Fileswarm, or choose another prefix");
+        throw ErrorCode.BUCKET_UNSUPPORTED.exception(
+                path + " does not say format " + FORMAT, "upgrade Fileswarm, or choose another prefix");
     }
 
     /** Creates the marker unless it exists. Fails if the store ignores a condition, and so cannot keep a lease. */
@@ -46,8 +44,7 @@ final class FormatMarker {
     }
 
     private static AgentException ignored(String header, BucketPath prefix) {
-        return new AgentException(
-                ErrorCode.BUCKET_UNSUPPORTED,
+        return ErrorCode.BUCKET_UNSUPPORTED.exception(
                 "the store of " + prefix + " ignores conditional writes (" + header + ")",
                 "keep the archive in a store that supports them; serving and importing work without them");
     }

@@ -212,7 +212,7 @@ final class ObjectCache implements AutoCloseable {
         } catch (InterruptedException e) {
             entry.failure = stopped();
         } catch (RuntimeException e) {
-            entry.failure = new AgentException(ErrorCode.INTERNAL, "cannot read " + entry.object.path() + ": " + e, "");
+            entry.failure = ErrorCode.INTERNAL.exception("cannot read " + entry.object.path() + ": " + e, "");
         } finally {
             finish(entry);
         }
@@ -241,7 +241,7 @@ final class ObjectCache implements AutoCloseable {
     }
 
     private static AgentException stopped() {
-        return new AgentException(ErrorCode.AGENT_ENDING, "the archive has stopped", "");
+        return ErrorCode.AGENT_ENDING.exception("the archive has stopped", "");
     }
 
     @Override

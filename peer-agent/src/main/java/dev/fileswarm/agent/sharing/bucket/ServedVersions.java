@@ -125,8 +125,7 @@ final class ServedVersions {
     private Optional<AgentException> problemOf(
             StoredObject object, Inventory inventory, List<Deletion.Notice> deletions) {
         if (deletions.stream().anyMatch(notice -> notice.covers(object.path())))
-            return Optional.of(new AgentException(
-                    ErrorCode.BUCKET_IN_USE,
+            return Optional.of(ErrorCode.BUCKET_IN_USE.exception(
                     "an earlier cleaning may still delete " + object.path(),
                     "the archive continues within " + Deletion.LIFETIME.toMinutes() + " minutes"));
         return inventory.problemOf(object).or(() -> suspects.failureOf(object));

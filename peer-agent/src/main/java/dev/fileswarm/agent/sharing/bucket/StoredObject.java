@@ -47,6 +47,6 @@ record StoredObject(BucketPath path, ContentId id) {
     }
 
     static AgentException damaged(BucketPath path, String advice) {
-        return new AgentException(ErrorCode.OBJECT_DAMAGED, path + " is missing or damaged", advice);
+        return ErrorCode.OBJECT_DAMAGED.exception(path + " is missing or damaged", advice);
     }
 }

@@ -59,7 +59,7 @@ final class StoredTags {
             if (stored.equals(Optional.of(next))) continue;
             term.require();
             String etag = store.replace(path, former == null ? null : former.etag(), Json.text(next))
-                    .orElseThrow(() -> new AgentException(ErrorCode.BUCKET_IN_USE, path + " has just changed", ""));
+                    .orElseThrow(() -> ErrorCode.BUCKET_IN_USE.exception(path + " has just changed", ""));
             known.put(path, new Known(etag, Optional.of(next)));
         }
     }
@@ -81,8 +81,7 @@ final class StoredTags {
                     .record()
                     .map(TagRecord::keeps)
                     .filter(recorded::containsAll)
-                    .orElseThrow(() -> new AgentException(
-                            ErrorCode.OBJECT_DAMAGED,
+                    .orElseThrow(() -> ErrorCode.OBJECT_DAMAGED.exception(
                             tag.getKey() + " is damaged, or keeps a version that has no record",
                             "restore the record, or delete the tag's object")));
         }

@@ -225,8 +225,7 @@ final class WriteLease implements AutoCloseable {
     }
 
     private AgentException inUse(String writer) {
-        return new AgentException(
-                ErrorCode.BUCKET_IN_USE,
+        return ErrorCode.BUCKET_IN_USE.exception(
                 writer + " writes " + prefix + ", so this one only serves it",
                 "it takes over within a minute after that one stops");
     }

@@ -35,8 +35,7 @@ public final class CertificateBundle {
                 trust(client, read(file));
                 return;
             } catch (IOException | GeneralSecurityException e) {
-                throw new AgentException(
-                        ifInvalid,
+                throw ifInvalid.exception(
                         "cannot read the certificates in " + variable + ": " + e.getMessage(),
                         "set it to a PEM file, or unset it");
             }

@@ -47,8 +47,8 @@ public final class ProxyVariables extends ProxySelector {
         HttpUrl url = HttpUrl.parse(value.contains("://") ? value : "http://" + value);
         if (url != null && !url.isHttps()) return url;
         // The value is not shown, because it may contain a password.
-        throw new AgentException(
-                ifInvalid, name + " is not the address of an HTTP proxy", "set it to http://[USER:PASSWORD@]HOST:PORT");
+        throw ifInvalid.exception(
+                name + " is not the address of an HTTP proxy", "set it to http://[USER:PASSWORD@]HOST:PORT");
     }
 
     private static Optional<String> firstSet(Map<String, String> environment, String... names) {

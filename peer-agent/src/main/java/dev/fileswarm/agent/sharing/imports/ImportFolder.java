@@ -47,8 +47,8 @@ public final class ImportFolder implements AutoCloseable {
             if (!isLocked) lock.close();
         }
         if (isLocked) return new ImportFolder(parent.resolve(name), lock);
-        throw new AgentException(
-                ErrorCode.FILE_IN_USE, "another import of " + artifact + " is running", "wait until it has finished");
+        throw ErrorCode.FILE_IN_USE.exception(
+                "another import of " + artifact + " is running", "wait until it has finished");
     }
 
     private static boolean tryLock(FileChannel channel) throws IOException {

@@ -92,8 +92,7 @@ public final class Importer {
                 entry -> pushed.add(entry.path()));
         for (String path : draft.paths()) {
             if (pushed.contains(path)) continue;
-            throw new AgentException(
-                    ErrorCode.NAME_REFUSED,
+            throw ErrorCode.IMPORT_NAME_REFUSED.exception(
                     "an artifact cannot have a file named " + TreePaths.quote(path),
                     "leave it out with --exclude; the other files are not downloaded again");
         }
@@ -110,8 +109,7 @@ public final class Importer {
     }
 
     private static AgentException unsafe() {
-        return new AgentException(
-                ErrorCode.UNSAFE_PUSH,
+        return ErrorCode.UNSAFE_PUSH.exception(
                 "nothing was imported, because the files fail a safety check",
                 "fix the source or the patterns, or import without --strict; unchanged files are not downloaded again");
     }

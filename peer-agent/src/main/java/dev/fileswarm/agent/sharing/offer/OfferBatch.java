@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.offer;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.content.store.HashedEntry;
 import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
@@ -69,7 +70,11 @@ final class OfferBatch {
         unshared.add(file);
     }
 
-    void refuse(Path file, String code, String why) {
+    void refuse(Path file, ErrorCode code, String why) {
+        refuse(file, code.text(), why);
+    }
+
+    private void refuse(Path file, String code, String why) {
         refused++;
         tell(new AgentEvent.Refused(file.toString(), code, why));
     }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,9 +38,7 @@ final class OfferWords {
         for (String word : words) {
             List<SharedEntry> meant = meantByAnySpelling(word);
             if (meant.isEmpty()) {
-                throw new AgentException(
-                        AgentException.Kind.NOT_FOUND,
-                        "offer-not-found",
+                throw ErrorCode.OFFER_NOT_FOUND.exception(
                         "\"" + word + "\" is not shared from this machine",
                         Advice.of("see what is shared: ").command("shares"));
             }

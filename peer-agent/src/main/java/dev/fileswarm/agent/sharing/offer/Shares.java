@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
@@ -128,7 +129,7 @@ public final class Shares implements AutoCloseable {
             if (files.isEmpty()) batch.tell(new AgentEvent.Note(NOTHING_IN + path));
             return files;
         } catch (IOException e) {
-            batch.refuse(path, "folder-unreadable", why(e));
+            batch.refuse(path, ErrorCode.FOLDER_UNREADABLE, why(e));
             return List.of();
         }
     }
@@ -155,7 +156,7 @@ public final class Shares implements AutoCloseable {
             if (Files.size(file) >= BIG_BYTES) batch.send(); // the files before it do not wait for its end
             batch.add(sharedFiles.prepare(file, name, layoutOf(request), request.sha1(), progress), former);
         } catch (IOException | IllegalArgumentException e) {
-            batch.refuse(file, "file-refused", why(e));
+            batch.refuse(file, ErrorCode.FILE_REFUSED, why(e));
         }
     }
 
@@ -208,11 +209,8 @@ public final class Shares implements AutoCloseable {
                 }
             }));
         } catch (IOException e) {
-            throw new AgentException(
-                    AgentException.Kind.FAILED,
-                    "folder-not-watched",
-                    "cannot watch " + folder + ": " + e.getMessage(),
-                    "check that it exists and is readable");
+            throw ErrorCode.FOLDER_NOT_WATCHED.exception(
+                    "cannot watch " + folder + ": " + e.getMessage(), "check that it exists and is readable");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.people.Blocked;
 import dev.fileswarm.agent.tracker.PeopleClient;
@@ -104,14 +105,12 @@ public final class BlockList {
     /** Blocks a peer: here at once, and at the tracker, now or when it is back. */
     Blocked block(PeerName name) throws AgentException {
         if (name.equals(self)) {
-            throw new AgentException(AgentException.Kind.USAGE, ProblemCode.YOURSELF, "you cannot block yourself", "");
+            throw ErrorCode.YOURSELF.exception("you cannot block yourself", "");
         }
         changing.lock();
         try {
             if (isBlocked(name)) {
-                throw new AgentException(
-                        AgentException.Kind.FAILED,
-                        ProblemCode.ALREADY_BLOCKED,
+                throw ErrorCode.ALREADY_BLOCKED.exception(
                         name + " is already blocked",
                         Advice.of("to remove the block: ").command("unblock " + name));
             }
@@ -233,10 +232,7 @@ public final class BlockList {
     }
 
     private static AgentException notBlocked(PeerName name) {
-        return new AgentException(
-                AgentException.Kind.NOT_FOUND,
-                ProblemCode.NOT_BLOCKED,
-                name + " is not blocked",
-                Advice.of("list blocked machines: ").command("blocks"));
+        return ErrorCode.NOT_BLOCKED.exception(
+                name + " is not blocked", Advice.of("list blocked machines: ").command("blocks"));
     }
 }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -55,7 +56,6 @@ public final class ChatPins {
     }
 
     private static AgentException untrusted(PeerName name, String why, Advice advice) {
-        return new AgentException(
-                AgentException.Kind.INTEGRITY, "peer-untrusted", "cannot verify " + name + ": " + why, advice);
+        return ErrorCode.PEER_UNTRUSTED.exception("cannot verify " + name + ": " + why, advice);
     }
 }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.peer.transfer.PoolListener;
 import dev.fileswarm.agent.peer.transfer.PoolListeners;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
@@ -20,7 +21,6 @@ import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.agent.service.people.PrivateTalk;
 import dev.fileswarm.agent.tracker.PeopleClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.machine.BroadcastAnswer;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.agent.tracker.presence.EventFeed;
@@ -176,9 +176,7 @@ public final class People implements PeopleService, AutoCloseable {
     public void message(String to, String text) throws AgentException {
         PeerName peer = name(to);
         if (peer.equals(self)) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE,
-                    ProblemCode.YOURSELF,
+            throw ErrorCode.YOURSELF.exception(
                     "you cannot message yourself",
                     Advice.of("list the other machines: ").command("who"));
         }
@@ -256,9 +254,7 @@ public final class People implements PeopleService, AutoCloseable {
         try {
             return new PeerName(text);
         } catch (IllegalArgumentException e) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE,
-                    ProblemCode.NAME_INVALID,
+            throw ErrorCode.NAME_INVALID.exception(
                     "invalid name \"" + text + "\": " + e.getMessage(),
                     Advice.of("list the machines: ").command("who"));
         }
@@ -267,17 +263,11 @@ public final class People implements PeopleService, AutoCloseable {
     /** The tracker's own bounds, told without asking it. */
     static void requireText(String text) throws AgentException {
         if (text.isBlank()) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE,
-                    ProblemCode.EMPTY_MESSAGE,
-                    "the message is empty",
-                    "add the text to send");
+            throw ErrorCode.EMPTY_MESSAGE.exception("the message is empty", "add the text to send");
         }
         int length = text.codePointCount(0, text.length());
         if (length > PeopleClient.MAX_TEXT_LENGTH) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE,
-                    ProblemCode.MESSAGE_TOO_LONG,
+            throw ErrorCode.MESSAGE_TOO_LONG.exception(
                     "the message is too long (" + length + " characters, limit " + PeopleClient.MAX_TEXT_LENGTH + ")",
                     "send it in parts, or offer it as a file");
         }

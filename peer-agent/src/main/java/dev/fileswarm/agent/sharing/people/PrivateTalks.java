@@ -14,10 +14,10 @@ import dev.fileswarm.agent.peer.transfer.RemotePeer;
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.PrivateText;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.tracker.PeopleClient;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
@@ -63,18 +63,12 @@ final class PrivateTalks implements PoolListener, ChatListener {
 
     void start(PeerName peer) throws AgentException, InterruptedException {
         if (peer.equals(self)) {
-            throw new AgentException(
-                    AgentException.Kind.USAGE,
-                    ProblemCode.YOURSELF,
+            throw ErrorCode.YOURSELF.exception(
                     "you cannot message yourself",
                     Advice.of("list the other machines: ").command("who"));
         }
         if (blocks.isBlocked(peer)) {
-            throw new AgentException(
-                    AgentException.Kind.NOT_ALLOWED,
-                    ProblemCode.BLOCKED,
-                    "you have blocked " + peer,
-                    Advice.ofCommand("unblock " + peer));
+            throw ErrorCode.BLOCKED.exception("you have blocked " + peer, Advice.ofCommand("unblock " + peer));
         }
         if (links.isOpen(peer)) throw problem(peer, ChatException.Reason.ALREADY_OPEN, "it is already open");
         RemotePeer linked = link(peer);
@@ -162,9 +156,7 @@ final class PrivateTalks implements PoolListener, ChatListener {
                 .flatMap(Optional::stream)
                 .toList();
         if (found.get().key() == null || (addresses.isEmpty() && pool.find(peer).isEmpty())) {
-            throw new AgentException(
-                    AgentException.Kind.NO_PEERS,
-                    "peer-unreachable",
+            throw ErrorCode.PEER_UNREACHABLE.exception(
                     peer + " has no reachable agent",
                     Advice.of("send it through the tracker: ").command("message " + peer + " TEXT"));
         }
@@ -190,19 +182,13 @@ final class PrivateTalks implements PoolListener, ChatListener {
 
     private static AgentException unreachable(PeerName peer, PeerUnavailableException e) {
         return switch (e.reason()) {
-            case BLOCKED ->
-                new AgentException(
-                        AgentException.Kind.NOT_ALLOWED, ProblemCode.BLOCKED, peer + " refused the private link", "");
+            case BLOCKED -> ErrorCode.BLOCKED.exception(peer + " refused the private link", "");
             case KEY_CHANGED, CREDENTIAL ->
-                new AgentException(
-                        AgentException.Kind.INTEGRITY,
-                        "peer-untrusted",
+                ErrorCode.PEER_UNTRUSTED.exception(
                         "cannot verify " + peer + ": " + e.getMessage(),
                         Advice.of("compare keys: ").command("fingerprint " + peer));
             default ->
-                new AgentException(
-                        AgentException.Kind.NO_PEERS,
-                        "peer-unreachable",
+                ErrorCode.PEER_UNREACHABLE.exception(
                         "cannot reach " + peer + ": " + e.getMessage(),
                         Advice.of("send it through the tracker: ").command("message " + peer + " TEXT"));
         };
@@ -222,31 +208,16 @@ final class PrivateTalks implements PoolListener, ChatListener {
 
     private static AgentException problem(PeerName peer, ChatException.Reason reason, String message) {
         return switch (reason) {
-            case NONE_OPEN ->
-                new AgentException(
-                        AgentException.Kind.NOT_FOUND,
-                        "no-private-link",
-                        message,
-                        Advice.ofCommand("private start " + peer));
+            case NONE_OPEN -> ErrorCode.NO_PRIVATE_LINK.exception(message, Advice.ofCommand("private start " + peer));
             case ALREADY_OPEN ->
-                new AgentException(
-                        AgentException.Kind.FAILED,
-                        "already-open",
+                ErrorCode.ALREADY_OPEN.exception(
                         "the private link to " + peer + " is already open",
                         Advice.ofCommand("private say " + peer + " TEXT"));
-            case REFUSED -> new AgentException(AgentException.Kind.NOT_ALLOWED, "private-link-refused", message, "");
+            case REFUSED -> ErrorCode.PRIVATE_LINK_REFUSED.exception(message, "");
             case UNCONFIRMED ->
-                new AgentException(
-                        AgentException.Kind.FAILED,
-                        "not-confirmed",
-                        message,
-                        "wait before resending, because the message may still arrive");
-            case BROKE ->
-                new AgentException(
-                        AgentException.Kind.FAILED,
-                        "private-link-broke",
-                        message,
-                        Advice.ofCommand("private start " + peer));
+                ErrorCode.NOT_CONFIRMED.exception(
+                        message, "wait before resending, because the message may still arrive");
+            case BROKE -> ErrorCode.PRIVATE_LINK_BROKE.exception(message, Advice.ofCommand("private start " + peer));
         };
     }
 }

@@ -81,7 +81,7 @@ public final class TrackerLookups implements LookupService {
     }
 
     private static AgentException failed(String why) {
-        return new AgentException(AgentException.Kind.FAILED, TRACKER_FAILED, why, Advice.ofCommand("doctor"));
+        return ErrorCode.TRACKER_FAILED.exception(why, Advice.ofCommand("doctor"));
     }
 
     @Override
@@ -184,8 +184,7 @@ public final class TrackerLookups implements LookupService {
         List<String> names = offers(OfferFilter.named(null, peer(owner)), MAX_COMPARED).rows().stream()
                 .map(FileRow::name)
                 .toList();
-        return new AgentException(
-                ErrorCode.FILE_NOT_FOUND,
+        return ErrorCode.FILE_NOT_FOUND.exception(
                 (owner == null ? "nobody offers" : owner + " does not offer") + " \"" + text + "\"",
                 Typos.nearest(text, names)
                         .map(name -> Advice.didYouMean("\"" + name + "\""))
@@ -199,8 +198,7 @@ public final class TrackerLookups implements LookupService {
             message.append("\n    " + file.content() + "  " + size + (file.name() == null ? "" : "  " + file.name()));
         }
         if (files.size() > MAX_CANDIDATES) message.append("\n    ...");
-        return new AgentException(
-                AgentException.Kind.FAILED, "ambiguous", message.toString(), "use the id, or a longer prefix of it");
+        return ErrorCode.AMBIGUOUS.exception(message.toString(), "use the id, or a longer prefix of it");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.s3;
 
 import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 
@@ -10,6 +11,6 @@ public final class ColdObjectException extends AgentException {
         super(
                 ErrorCode.BUCKET_DENIED,
                 "cannot read " + path + ": the object is in cold storage",
-                "restore it to a class that can be read at once");
+                Advice.of("restore it to a class that can be read at once"));
     }
 }

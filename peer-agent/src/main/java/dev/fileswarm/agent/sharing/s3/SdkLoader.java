@@ -40,12 +40,10 @@ final class SdkLoader extends URLClassLoader {
                     .newInstance(environment));
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof AgentException failure) throw failure;
-            throw new AgentException(
-                    ErrorCode.BAD_BUCKET_SETTING,
-                    "cannot start the S3 client: " + e.getCause(),
-                    "check the AWS variables and files");
+            throw ErrorCode.BAD_BUCKET_SETTING.exception(
+                    "cannot start the S3 client: " + e.getCause(), "check the AWS variables and files");
         } catch (ReflectiveOperationException | IOException | URISyntaxException | LinkageError e) {
-            throw new AgentException(ErrorCode.INTERNAL, "cannot load the AWS SDK: " + e, "reinstall Fileswarm");
+            throw ErrorCode.INTERNAL.exception("cannot load the AWS SDK: " + e, "reinstall Fileswarm");
         }
     }
 

@@ -6,12 +6,10 @@ public final class ProblemCode {
     public static final String ARTIFACT_NOT_FOUND = "artifact-not-found";
     public static final String BAD_SIGNATURE = "bad-signature";
     public static final String BANNED = "banned";
-    public static final String BLOCKED = "blocked";
     public static final String CHALLENGE_EXPIRED = "challenge-expired";
     public static final String CHALLENGE_INVALID = "challenge-invalid";
     public static final String CHALLENGE_USED = "challenge-used";
     public static final String CONTENT_NOT_FOUND = "content-not-found";
-    public static final String EMPTY_MESSAGE = "empty-message";
     public static final String HOST_NOT_VERIFIED = "host-not-verified";
     public static final String INBOX_FULL = "inbox-full";
     public static final String INVITATION_EXPIRED = "invitation-expired";
@@ -20,13 +18,9 @@ public final class ProblemCode {
     public static final String INVITATION_USED_UP = "invitation-used-up";
     public static final String JOIN_SECRET_REQUIRED = "join-secret-required";
     public static final String JOIN_SECRET_WRONG = "join-secret-wrong";
-    public static final String BAD_CONTENT_ID = "bad-content-id";
     public static final String MALFORMED_REQUEST = "malformed-request";
     public static final String MESSAGE_TOO_LONG = "message-too-long";
-    public static final String NAME_INVALID = "name-invalid";
-    public static final String NAME_NOT_REUSABLE = "name-not-reusable";
     public static final String NAME_TAKEN = "name-taken";
-    public static final String NO_SUCH_CHUNK = "no-such-chunk";
     public static final String NOT_BLOCKED = "not-blocked";
     public static final String NOT_FOUND = "not-found";
     public static final String NOT_SIGNED_IN = "not-signed-in";
@@ -45,7 +39,6 @@ public final class ProblemCode {
     public static final String VERSION_TAGGED = "version-tagged";
     public static final String READERS_NOT_FOUND = "readers-not-found";
     public static final String WRITERS_NOT_FOUND = "writers-not-found";
-    public static final String YOURSELF = "yourself";
 
     private ProblemCode() {}
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.RecordFields;
-import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.subscription.SubscriberProgress;
@@ -28,7 +27,7 @@ class AdviceAcrossReleasesTest {
 
     @Test
     void an_earlier_command_finds_the_whole_text() {
-        assertThat(JSON.writeValueAsString(StreamFormat.Failure.of(new AgentException(ErrorCode.INTERNAL, "m", STOP))))
+        assertThat(JSON.writeValueAsString(StreamFormat.Failure.of(ErrorCode.INTERNAL.exception("m", STOP))))
                 .contains("\"advice\":\"first: fileswarm stop\"");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Mutations;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.offer.Share;
 import java.io.ByteArrayInputStream;
@@ -106,8 +107,7 @@ class LocalApiFuzzTest {
         writer.data().write(new byte[] {1, 2, 3});
         writer.result(new Share("a.bin", "id", 12, 1, "/home/a.bin"));
         ByteArrayOutputStream failing = new ByteArrayOutputStream();
-        new StreamFormat.Writer(failing)
-                .failure(new AgentException(AgentException.Kind.NO_PEERS, "no-source", "nobody", "wait"));
+        new StreamFormat.Writer(failing).failure(ErrorCode.NO_SOURCE.exception("nobody", "wait"));
         new Mutations(1, List.of(good.toByteArray(), failing.toByteArray())).feed(5_000, bytes -> {
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
             try {

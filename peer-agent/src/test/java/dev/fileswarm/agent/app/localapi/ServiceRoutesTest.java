@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.Notice;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes and the client that are derived from the service interfaces. */
 @Timeout(120)
@@ -158,15 +160,22 @@ class ServiceRoutesTest {
     }
 
     @Test
-    void a_failure_keeps_its_kind_code_and_advice() {
+    void the_agent_cannot_fail_with_a_kind_that_earlier_releases_do_not_read() {
+        assertThatThrownBy(() -> ErrorCode.STOPPED.exception("stopped", ""))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no-source", "name-refused", "of-a-later-release"})
+    void a_failure_keeps_its_kind_code_and_advice(String code) {
         Advice advice = Advice.toRepeat("wait for 'fileswarm list', or: ").commandAs("bob", "stop");
         answers.put("AgentService.shares", _ -> {
-            throw new AgentException(AgentException.Kind.NO_PEERS, "no-source", "nobody is there", advice);
+            throw AgentException.relayed(AgentException.Kind.NO_PEERS, code, "nobody is there", advice, null);
         });
 
         assertThatThrownBy(client::shares).isInstanceOfSatisfying(AgentException.class, e -> {
             assertThat(e.kind()).isEqualTo(AgentException.Kind.NO_PEERS);
-            assertThat(e.code()).isEqualTo("no-source");
+            assertThat(e.code()).isEqualTo(code);
             assertThat(e).hasMessage("nobody is there");
             assertThat(e.advice()).isEqualTo(advice);
         });

@@ -42,7 +42,7 @@ final class Requests {
     }
 
     static AgentException unavailable() {
-        return new AgentException(ErrorCode.BUCKET_UNAVAILABLE, "the store does not answer", "");
+        return ErrorCode.BUCKET_UNAVAILABLE.exception("the store does not answer", "");
     }
 
     void intercept(String regex, Interceptor next) {
@@ -52,7 +52,7 @@ final class Requests {
 
     void refuse(String regex, ErrorCode code) {
         intercept(regex, (request, _) -> {
-            throw new AgentException(code, "cannot " + request, "");
+            throw code.exception("cannot " + request, "");
         });
     }
 

@@ -105,13 +105,13 @@ public final class MemoryObjectStore implements ObjectStore {
         if (start == end) return;
         Stored object = readable(path);
         if (end > object.bytes().limit() || (etag != null && !etag.equals(object.etag())))
-            throw new AgentException(ErrorCode.OBJECT_CHANGED, path + " has changed", "");
+            throw ErrorCode.OBJECT_CHANGED.exception(path + " has changed", "");
         sink.write(object.bytes().slice((int) start, (int) (end - start)), start);
     }
 
     private synchronized Stored readable(BucketPath path) throws AgentException {
         Stored object = objects.get(path.key());
-        if (object == null) throw new AgentException(ErrorCode.OBJECT_NOT_FOUND, path + " is missing", "");
+        if (object == null) throw ErrorCode.OBJECT_NOT_FOUND.exception(path + " is missing", "");
         if (!object.isReadable()) throw new ColdObjectException(path);
         return object;
     }
@@ -142,7 +142,7 @@ public final class MemoryObjectStore implements ObjectStore {
     @Override
     public synchronized void delete(BucketPath path, Duration timeout, Instant signedAt) throws AgentException {
         if (signedAt != null && clock.now().isAfter(signedAt.plus(SIGNATURE_LIFETIME)))
-            throw new AgentException(ErrorCode.BUCKET_UNAVAILABLE, "the signature is too old", "");
+            throw ErrorCode.BUCKET_UNAVAILABLE.exception("the signature is too old", "");
         objects.remove(path.key());
     }
 

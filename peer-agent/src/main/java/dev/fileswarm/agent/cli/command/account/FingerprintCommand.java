@@ -10,6 +10,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.artifact.KeyChains;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.name.PeerName;
@@ -57,8 +58,8 @@ public final class FingerprintCommand extends Command {
         if (name == null) return showOwn();
         PeerInfo peer = member().read(tracker -> tracker.peer(Names.parse(name)));
         if (peer.key() == null) {
-            throw CommandFailure.notFound(
-                    "no-key", peer.name() + " has no key", "only machines with a key have a fingerprint");
+            throw new CommandFailure(
+                    ErrorCode.NO_KEY, peer.name() + " has no key", "only machines with a key have a fingerprint");
         }
         if (accepted != null) accept(peer, parse(String.join(" ", accepted)));
         Optional<PeerKey> pinned = pinned(peer.name());
@@ -78,8 +79,7 @@ public final class FingerprintCommand extends Command {
     private void accept(PeerInfo peer, String fingerprint) throws IOException {
         if (!fingerprint.equals(Fingerprint.of(peer.key()))) {
             throw new CommandFailure(
-                    ExitStatus.INTEGRITY,
-                    "key-changed",
+                    ErrorCode.KEY_CHANGED,
                     "the tracker's key for " + peer.name() + " does not have the fingerprint " + fingerprint,
                     "the fingerprint is mistyped, or another machine has taken the name",
                     KnownPeers.howToAccept(peer.name()));
@@ -97,8 +97,7 @@ public final class FingerprintCommand extends Command {
                 .getOrDefault(owner, fingerprint)
                 .equals(fingerprint)) return;
         throw new CommandFailure(
-                ExitStatus.INTEGRITY,
-                "key-changed",
+                ErrorCode.KEY_CHANGED,
                 "the setting \"fingerprints\" names another key for " + owner,
                 "that setting overrides --accept",
                 "put the new fingerprint into " + home().configFile() + ", and restart the agent");
@@ -106,8 +105,10 @@ public final class FingerprintCommand extends Command {
 
     private ExitStatus showOwn() throws IOException {
         if (!Files.exists(home().keyFile())) {
-            throw CommandFailure.notFound(
-                    "no-key", "you have no key yet", Advice.of("create one: ").command("register NAME"));
+            throw new CommandFailure(
+                    ErrorCode.NO_KEY,
+                    "you have no key yet",
+                    Advice.of("create one: ").command("register NAME"));
         }
         PeerKey own = PeerIdentity.loadOrCreate(home().keyFile()).key();
         show(member().name().map(PeerName::value).orElse("(no name yet)"), own, true);
@@ -138,8 +139,7 @@ public final class FingerprintCommand extends Command {
 
     private CommandFailure changed(PeerInfo peer, PeerKey pinned) {
         return new CommandFailure(
-                ExitStatus.INTEGRITY,
-                "key-changed",
+                ErrorCode.KEY_CHANGED,
                 "the key of " + peer.name() + " has changed from " + Fingerprint.of(pinned) + " to "
                         + Fingerprint.of(peer.key()),
                 "the name has a new owner, or someone is impersonating that machine",

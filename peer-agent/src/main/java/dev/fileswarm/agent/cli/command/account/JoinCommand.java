@@ -22,6 +22,7 @@ import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.artifact.Handover;
 import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -208,8 +209,8 @@ public final class JoinCommand extends Command {
                 if (!e.code().equals(ProblemCode.NAME_TAKEN)) throw e;
             }
         }
-        throw CommandFailure.notAllowed(
-                ProblemCode.NAME_TAKEN,
+        throw new CommandFailure(
+                ErrorCode.NAME_TAKEN,
                 "the names " + suggested + " to " + OwnName.numbered(suggested, MAX_NAMESAKES) + " are all taken",
                 "no name was given",
                 "add --name NAME after the link");
@@ -255,8 +256,8 @@ public final class JoinCommand extends Command {
 
     /** Where the address was given in full there is no other tracker to speak of. */
     private static CommandFailure unreachable(JoinLink parsed, TrackerUnreachableException gone) {
-        return CommandFailure.failed(
-                "tracker-unreachable",
+        return new CommandFailure(
+                ErrorCode.TRACKER_UNREACHABLE,
                 "cannot reach the tracker at " + parsed.address().url(),
                 gone.attempts().getFirst().why(),
                 gone.whatToCheck());
@@ -264,8 +265,8 @@ public final class JoinCommand extends Command {
 
     private static void requireSecret(JoinLink parsed, TrackerInfo info) {
         if (info.open() || parsed.secret() != null) return;
-        throw CommandFailure.notAllowed(
-                "join-secret-required",
+        throw new CommandFailure(
+                ErrorCode.JOIN_SECRET_REQUIRED,
                 "the tracker at " + parsed.address().url() + " requires a join secret, but the link has none",
                 "the link was truncated, perhaps at \"#\"",
                 Advice.of("copy the whole link and quote it: ").command("join 'LINK'"));

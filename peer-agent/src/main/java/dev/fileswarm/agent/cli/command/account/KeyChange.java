@@ -18,6 +18,7 @@ import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.ArtifactHandover;
 import dev.fileswarm.agent.sharing.artifact.ArtifactReview;
@@ -29,7 +30,6 @@ import dev.fileswarm.agent.tracker.SuccessionClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
 import dev.fileswarm.agent.tracker.http.Json;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
@@ -136,8 +136,8 @@ final class KeyChange {
         if (options.formerKey == null) return null;
         PeerIdentity former = SavedKey.readFormer(invocation, options.formerKey);
         if (former.key().equals(review.key())) return new OwnSigner(former);
-        throw CommandFailure.notAllowed(
-                ProblemCode.NAME_TAKEN,
+        throw new CommandFailure(
+                ErrorCode.NAME_TAKEN,
                 review.owner() + " is registered with another key",
                 "its fingerprint is " + Fingerprint.of(review.key()) + ", and the given key has "
                         + Fingerprint.of(former.key()),
@@ -147,8 +147,8 @@ final class KeyChange {
     private void requireNewHome(SuccessionClient.Review review) throws IOException {
         PeerName own = invocation.member().name().orElse(review.owner());
         if (own.equals(review.owner()) && !ownKey().key().equals(review.key())) return;
-        throw CommandFailure.notAllowed(
-                "another-identity",
+        throw new CommandFailure(
+                ErrorCode.ANOTHER_IDENTITY,
                 "this home already has the key of " + own,
                 "the new key needs a home of its own",
                 Advice.toRepeat("repeat the command with --home DIR")
@@ -158,7 +158,7 @@ final class KeyChange {
     private void requireNoAgent() throws IOException {
         SharedHome.refuse(home);
         if (invocation.agent().isRunning())
-            throw CommandFailure.failed("home-in-use", "this home's agent is running", null, Advice.ofCommand("stop"));
+            throw new CommandFailure(ErrorCode.HOME_IN_USE, "this home's agent is running", Advice.ofCommand("stop"));
     }
 
     private List<ArtifactHandover> confirm(PeerName owner, List<ArtifactReview> reviews) {

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.TrackerInfo;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.machine.Session;
@@ -54,8 +55,8 @@ final class Registration {
     private void requireOwnHome(PeerName wanted) {
         Optional<PeerName> own = command.member().name();
         if (own.isEmpty() || own.get().equals(wanted)) return;
-        throw CommandFailure.notAllowed(
-                "another-identity",
+        throw new CommandFailure(
+                ErrorCode.ANOTHER_IDENTITY,
                 "this home is already registered as " + own.get(),
                 command.home().folder() + " can hold only one identity",
                 Advice.of("add an identity: ")

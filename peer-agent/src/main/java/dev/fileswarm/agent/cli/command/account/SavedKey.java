@@ -12,6 +12,7 @@ import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -79,7 +80,8 @@ final class SavedKey {
 
     private static byte[] read(Path file, String option) throws IOException {
         if (!Files.exists(file) || Files.isDirectory(file))
-            throw CommandFailure.notFound("file-not-found", "no such file: " + file, "check the path after " + option);
+            throw new CommandFailure(
+                    ErrorCode.FILE_NOT_FOUND, "no such file: " + file, "check the path after " + option);
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(MAX_BYTES);
         }
@@ -107,8 +109,8 @@ final class SavedKey {
     private void requireVacantHome() throws IOException {
         PeerName own = invocation.member().name().orElse(null);
         if (own != null && !own.equals(name)) {
-            throw CommandFailure.notAllowed(
-                    "another-identity",
+            throw new CommandFailure(
+                    ErrorCode.ANOTHER_IDENTITY,
                     "this home is already registered as " + own,
                     "a home holds only one key",
                     Advice.of("restore the key beside it: ")
@@ -116,8 +118,8 @@ final class SavedKey {
         }
         SharedHome.refuse(invocation.home());
         if (invocation.agent().isRunning())
-            throw CommandFailure.failed(
-                    "home-in-use", "this home's agent is running with another key", null, Advice.ofCommand("stop"));
+            throw new CommandFailure(
+                    ErrorCode.HOME_IN_USE, "this home's agent is running with another key", Advice.ofCommand("stop"));
     }
 
     /** Signs in, because registering would take a mistyped name and so appear to succeed. */
@@ -130,14 +132,14 @@ final class SavedKey {
                     .signIn(name, SignOn.ListenPorts.NONE);
         } catch (TrackerProblemException e) {
             if (e.is(ProblemCode.UNKNOWN_PEER))
-                throw CommandFailure.notFound(
-                        ProblemCode.UNKNOWN_PEER,
+                throw new CommandFailure(
+                        ErrorCode.UNKNOWN_PEER,
                         name + " is not registered at this tracker",
                         "check the name; if it was removed, copy the key to "
                                 + invocation.home().keyFile() + " with mode 600 and join without --key");
             if (!e.is("bad-signature")) throw e;
-            throw CommandFailure.notAllowed(
-                    ProblemCode.NAME_TAKEN,
+            throw new CommandFailure(
+                    ErrorCode.NAME_TAKEN,
                     name + " is registered with another key",
                     "the given key has the fingerprint " + Fingerprint.of(identity.key()),
                     "check the name and the key file");

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,8 @@ public final class SetdirCommand extends Command {
             throw CommandFailure.usage(wanted + " is a file, not a folder", "use the folder that contains it");
         }
         if (!Files.isDirectory(wanted)) {
-            throw MissingPath.failure(wanted, "no-such-folder", "folder", "check the path, or create the folder");
+            throw MissingPath.failure(
+                    wanted, ErrorCode.NO_SUCH_FOLDER, "folder", "check the path, or create the folder");
         }
         Path full = wanted.toRealPath();
         config().set("shared-folder", full.toString());

@@ -5,7 +5,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Labels;
 import dev.fileswarm.agent.cli.values.Names;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.machine.Invitation;
 import dev.fileswarm.agent.tracker.machine.Machine;
 import dev.fileswarm.protocol.name.PeerName;
@@ -73,8 +73,8 @@ final class MemberActions {
             PeerName name = Names.parse(machine);
             Optional<Machine.Details> details = operator.find(name);
             if (details.isEmpty() && (!force || revoke)) {
-                throw CommandFailure.notFound(
-                        ProblemCode.UNKNOWN_PEER,
+                throw new CommandFailure(
+                        ErrorCode.UNKNOWN_PEER,
                         "no machine is named " + name,
                         Advice.of("check the name, or ban it anyway: ").command("admin ban " + name + " --force"));
             }
@@ -114,8 +114,8 @@ final class MemberActions {
             PeerName name = Names.parse(machine);
             Machine.Details details = operator.require(name);
             if (!details.owns().isEmpty() && !force) {
-                throw CommandFailure.notAllowed(
-                        "owns-artifacts",
+                throw new CommandFailure(
+                        ErrorCode.OWNS_ARTIFACTS,
                         name + " owns " + abbreviated(details.owns()),
                         "removing a machine deletes its artifacts",
                         Advice.of("lock it out and keep them: ")

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
@@ -51,8 +52,8 @@ final class Operator implements AutoCloseable {
     }
 
     static CommandFailure rejected() {
-        return CommandFailure.notAllowed(
-                "operator-token-wrong",
+        return new CommandFailure(
+                ErrorCode.OPERATOR_TOKEN_WRONG,
                 "the tracker rejected the operator token",
                 "it belongs to another cluster, or has been replaced",
                 ADVICE);
@@ -73,8 +74,8 @@ final class Operator implements AutoCloseable {
 
     Machine.Details require(PeerName name) throws IOException {
         return find(name)
-                .orElseThrow(() -> CommandFailure.notFound(
-                        ProblemCode.UNKNOWN_PEER,
+                .orElseThrow(() -> new CommandFailure(
+                        ErrorCode.UNKNOWN_PEER,
                         "no machine is named " + name,
                         Advice.ofCommand("admin members --all")));
     }
@@ -98,8 +99,8 @@ final class Operator implements AutoCloseable {
             throw local.notReady(String.valueOf(e.getMessage()));
         }
         if (!outdated.isEmpty()) {
-            throw CommandFailure.failed(
-                    "tracker-too-old",
+            throw new CommandFailure(
+                    ErrorCode.TRACKER_TOO_OLD,
                     "the tracker at " + outdated.getFirst() + " has no invitations or groups",
                     "it is older than version 0.3.0, and would ignore a revocation",
                     "upgrade every tracker of the cluster");
@@ -132,15 +133,15 @@ final class Operator implements AutoCloseable {
         String variable = surroundings.environment().getOrDefault(VARIABLE, "");
         if (folder == null && !variable.isBlank()) return validated(variable, VARIABLE);
         if (local != null && Files.notExists(local.tokenFile())) {
-            throw CommandFailure.notFound(
-                    "no-such-file",
+            throw new CommandFailure(
+                    ErrorCode.NO_SUCH_FILE,
                     "no such file: " + local.tokenFile(),
                     Advice.toRepeat("check --data; if the tracker is still starting, repeat the command"));
         }
         if (local != null) return read(local.tokenFile());
         for (TrackerFolder usual : TrackerFolder.usual(surroundings)) requireStarted(usual);
-        throw CommandFailure.notAllowed(
-                "operator-token-required",
+        throw new CommandFailure(
+                ErrorCode.OPERATOR_TOKEN_REQUIRED,
                 "admin needs the tracker's operator token",
                 "no matching tracker folder can be read here, or the tracker is still starting",
                 ADVICE);

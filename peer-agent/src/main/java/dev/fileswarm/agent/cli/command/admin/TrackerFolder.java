@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.admin;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ record TrackerFolder(Path path) {
                             .toList()
                     : List.of();
         } catch (IllegalArgumentException e) {
-            throw CommandFailure.failed("bad-config", file + " is damaged", e.getMessage(), "restart the tracker");
+            throw new CommandFailure(ErrorCode.BAD_CONFIG, file + " is damaged", e.getMessage(), "restart the tracker");
         }
     }
 
@@ -56,8 +57,8 @@ record TrackerFolder(Path path) {
     }
 
     CommandFailure notReady(String why) {
-        return CommandFailure.failed(
-                "tracker-unreachable",
+        return new CommandFailure(
+                ErrorCode.TRACKER_UNREACHABLE,
                 "the tracker of " + path + " is still starting, or has stopped",
                 why,
                 Advice.toRepeat("repeat the command once the tracker says that it is listening"));

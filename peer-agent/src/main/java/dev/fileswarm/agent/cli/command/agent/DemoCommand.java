@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.demo.DemoFailure;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -41,7 +42,7 @@ public final class DemoCommand extends Command {
             Runtime.getRuntime().removeShutdownHook(cleanUp);
             return identical ? ExitStatus.OK : ExitStatus.INTEGRITY;
         } catch (DemoFailure failure) {
-            throw CommandFailure.failed("demo-failed", "the demo failed", failure.getMessage(), Advice.NONE);
+            throw new CommandFailure(ErrorCode.DEMO_FAILED, "the demo failed", failure.getMessage(), Advice.NONE);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,8 @@ public final class DoctorCommand extends Command {
         long wrong = findings.stream().filter(finding -> !finding.isFine()).count();
         output().result(Map.of("problems", wrong));
         if (wrong > 0) {
-            throw CommandFailure.failed(
-                    "problems-found", Count.of(wrong, "problem") + " found", null, "fix them in the order listed");
+            throw new CommandFailure(
+                    ErrorCode.PROBLEMS_FOUND, Count.of(wrong, "problem") + " found", "fix them in the order listed");
         }
         output().line(conclusion(findings));
         return ExitStatus.OK;

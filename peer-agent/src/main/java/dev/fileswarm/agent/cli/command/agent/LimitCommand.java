@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -49,10 +50,9 @@ public final class LimitCommand extends Command {
     }
 
     private static CommandFailure noAgent() {
-        return CommandFailure.failed(
-                "no-agent",
+        return new CommandFailure(
+                ErrorCode.NO_AGENT,
                 "the agent is not running",
-                null,
                 Advice.of("set \"limit-up\" or \"limit-down\" in config.toml; or start it: ")
                         .command("peer --limit-up RATE"));
     }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine;
@@ -32,10 +33,9 @@ public final class PageCommand extends Command {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         agent().start();
         LocalApiAddress address = agent().address()
-                .orElseThrow(() -> CommandFailure.failed(
-                        "agent-ended",
+                .orElseThrow(() -> new CommandFailure(
+                        ErrorCode.AGENT_ENDED,
                         "the agent stopped unexpectedly",
-                        null,
                         Advice.toRepeat("run the command again")));
         String link = WebPage.link(address);
         output().line(link);

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import java.io.IOException;
@@ -48,7 +49,8 @@ public final class SeedCommand extends AgentCommand {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Path wanted = surroundings().resolve(Tilde.expand(folder, surroundings()));
         if (!Files.isDirectory(wanted)) {
-            throw MissingPath.failure(wanted, "no-such-folder", "folder", "check the path, or create the folder");
+            throw MissingPath.failure(
+                    wanted, ErrorCode.NO_SUCH_FOLDER, "folder", "check the path, or create the folder");
         }
         seeded = wanted.toRealPath();
         return runAgent(name != null ? name : config().name().orElse("seed"), bind);

@@ -4,11 +4,11 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,8 +53,7 @@ final class ConfirmedFetch {
 
     private static CommandFailure stopped(FetchRequest request, FetchReport part, int reached) {
         return new CommandFailure(
-                ExitStatus.INTERRUPTED,
-                "stopped",
+                ErrorCode.STOPPED,
                 "stopped " + request.fileName() + " at " + reached + " %",
                 part.heldChunks() == 0 ? "nothing was downloaded" : "the partial data is kept in " + part.file(),
                 Advice.toRepeat("run the same command again to resume"));

@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -63,15 +63,15 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS))
             existing = Objects.requireNonNull(existing.getParent());
         if (!Files.isDirectory(existing)) {
-            throw CommandFailure.notFound("no-such-folder", existing + " is not a folder", "choose another folder");
+            throw new CommandFailure(ErrorCode.NO_SUCH_FOLDER, existing + " is not a folder", "choose another folder");
         }
-        Optional<CommandFailure> undecodable = MissingPath.undecodable(folder, "no-such-folder");
+        Optional<CommandFailure> undecodable = MissingPath.undecodable(folder, ErrorCode.NO_SUCH_FOLDER);
         if (undecodable.isPresent() && !existing.equals(folder)) throw undecodable.get();
         return new Destination(folder, name, /* isStdout= */ false);
     }
 
     private static CommandFailure invalidOutput(String message) {
-        return new CommandFailure(ExitStatus.USAGE, "name-refused", message, null, "choose another name for -o");
+        return new CommandFailure(ErrorCode.OUTPUT_NAME_REFUSED, message, "choose another name for -o");
     }
 
     /**
@@ -90,8 +90,8 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         } catch (IOException e) {
             // reported below
         }
-        throw CommandFailure.failed(
-                "file-exists",
+        throw new CommandFailure(
+                ErrorCode.FILE_EXISTS,
                 "cannot save to " + path,
                 "it is a link whose target does not exist or cannot be used",
                 "create its target or mount that disk, or remove the link");
@@ -113,8 +113,8 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
     /** A download is renamed to its target, which with {@code --force} would destroy {@code /dev/null}. */
     private static void requireNoSpecialFile(Path target) {
         if (!Files.exists(target) || Files.isRegularFile(target) || Files.isDirectory(target)) return;
-        throw CommandFailure.failed(
-                "file-exists",
+        throw new CommandFailure(
+                ErrorCode.FILE_EXISTS,
                 "cannot save to " + target,
                 "it is a device, a pipe or a socket",
                 "use -o - and redirect standard output");

@@ -19,6 +19,7 @@ import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,11 +155,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
             return Farewell.before(() -> get(destination, transfer));
         } catch (InterruptedException e) {
             throw new CommandFailure(
-                    ExitStatus.INTERRUPTED,
-                    "interrupted",
-                    "interrupted",
-                    null,
-                    Advice.toRepeat("run the same command again to resume"));
+                    ErrorCode.INTERRUPTED, "interrupted", Advice.toRepeat("run the same command again to resume"));
         }
     }
 

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
@@ -72,7 +73,8 @@ final class GetOptions {
         List<Path> paths = reuse.stream().map(surroundings::resolveForAgent).toList();
         for (Path path : paths) {
             if (!Files.exists(path))
-                throw MissingPath.failure(path, "file-not-found", "file or folder", "check the path of --reuse");
+                throw MissingPath.failure(
+                        path, ErrorCode.FILE_NOT_FOUND, "file or folder", "check the path of --reuse");
         }
         return paths.stream().map(Path::toString).toList();
     }

@@ -106,8 +106,7 @@ final class GetQueue {
         String earlier = saved.get(request.target());
         if (request.content().equals(earlier)) return true; // several operands matched it
         if (earlier != null) {
-            throw new AgentException(
-                    ErrorCode.FILE_EXISTS,
+            throw ErrorCode.FILE_EXISTS.exception(
                     "will not overwrite " + request.target() + ", which this command has just downloaded",
                     "download the other one separately, with -o NAME");
         }

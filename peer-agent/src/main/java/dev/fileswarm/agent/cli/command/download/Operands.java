@@ -14,6 +14,7 @@ import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
@@ -139,7 +140,7 @@ final class Operands {
         try {
             return SafeFileName.foreign(foreignName);
         } catch (StoreException e) {
-            throw CommandFailure.failed("name-refused", e.problem(), null, "choose a name with -o NAME");
+            throw new CommandFailure(ErrorCode.NAME_REFUSED, e.problem(), "choose a name with -o NAME");
         }
     }
 
@@ -166,8 +167,8 @@ final class Operands {
                     .output()
                     .note("skipping the offers of " + String.join(", ", agentlessOwners) + ": no agent serves them");
         if (matches.isEmpty()) {
-            throw CommandFailure.notFound(
-                    "file-not-found",
+            throw new CommandFailure(
+                    ErrorCode.FILE_NOT_FOUND,
                     "no offered file matches \"" + text + "\"",
                     Advice.ofCommand("list").and(" shows the offered files"));
         }

@@ -11,7 +11,7 @@ import dev.fileswarm.agent.gateway.http.GatewaySettings;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -60,10 +60,9 @@ public final class GatewayCommand extends AgentCommand {
         }
         GatewaySettings settings = options.settings(invocation());
         if (config().name().isEmpty()) {
-            throw CommandFailure.notAllowed(
-                    ProblemCode.NOT_SIGNED_IN,
+            throw new CommandFailure(
+                    ErrorCode.NOT_SIGNED_IN,
                     "you are not registered at a tracker yet",
-                    null,
                     BackgroundAgent.howToGetName(invocation()));
         }
         Optional<AgentService> running = agent().running();

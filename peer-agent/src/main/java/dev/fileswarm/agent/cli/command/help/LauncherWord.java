@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli.command.help;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,8 +104,7 @@ public enum LauncherWord {
 
     private CommandFailure takesNone(List<String> options) {
         return new CommandFailure(
-                ExitStatus.USAGE,
-                "usage",
+                ErrorCode.USAGE,
                 Printable.of("\"" + word() + "\" does not take " + String.join(", ", options)),
                 "it takes no global options, and its own options go after its name",
                 needsCheckout()

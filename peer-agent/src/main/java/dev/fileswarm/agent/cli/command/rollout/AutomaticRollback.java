@@ -92,8 +92,7 @@ final class AutomaticRollback implements RolloutWatch.FailureHandler {
     }
 
     private static CommandFailure amended(CommandFailure failure, String outcome, @Nullable String why, Advice next) {
-        return CommandFailure.failed(
-                failure.code(), failure.getMessage() + "; " + outcome, lines(failure.why(), why), next);
+        return failure.reworded(failure.getMessage() + "; " + outcome, lines(failure.why(), why), next);
     }
 
     private static @Nullable String lines(@Nullable String first, @Nullable String second) {

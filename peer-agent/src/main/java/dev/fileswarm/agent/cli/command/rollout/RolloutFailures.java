@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot.Standing;
@@ -36,8 +37,6 @@ final class RolloutFailures {
     static final Advice UNCHECKED_SOAK = Advice.of(
             "no canary has a check or a server, so the soak cannot notice a crash; add --check or --run to subscribe or attach");
 
-    private static final String TIMED_OUT = "rollout-timeout";
-    private static final String SUPERSEDED = ErrorCode.ROLLOUT_SUPERSEDED.text();
     private static final int MAX_REASONS = 3;
     private static final Pattern UNANSWERED_CHECK = Pattern.compile(" check .*(timed out after|got no answer)");
 
@@ -75,8 +74,8 @@ final class RolloutFailures {
                 : "the rollout of " + subject(snapshot.rollout()) + outcome + failed.size() + " of "
                         + Count.of(snapshot.subscribers().size(), noun());
 
-        return CommandFailure.failed(
-                rollout.halted() ? "rollout-halted" : "rollout-failed",
+        return new CommandFailure(
+                rollout.halted() ? ErrorCode.ROLLOUT_HALTED : ErrorCode.ROLLOUT_FAILED,
                 message,
                 failed.isEmpty() ? pastCause(snapshot) : reasons(failed),
                 remedy(snapshot).and(rollBack));
@@ -93,8 +92,7 @@ final class RolloutFailures {
         StringJoiner versions = new StringJoiner(", ", "; ", "").setEmptyValue("");
         counts.forEach((version, count) ->
                 versions.add(Count.of(count, "machine") + (count == 1 ? " is" : " are") + " on v" + version));
-        return CommandFailure.failed(
-                failure.code(), failure.getMessage() + versions, failure.why(), failure.whatToTry());
+        return failure.reworded(failure.getMessage() + versions, failure.why(), failure.whatToTry());
     }
 
     /** A server that has crashed restarts by itself. A hung server, a halt and a failed update need a retry. */
@@ -139,19 +137,20 @@ final class RolloutFailures {
 
     private CommandFailure stalled(RolloutSnapshot snapshot, SourceProblem problem) {
         List<Subscriber> waiting = snapshot.in(Standing.WAITING);
-        return CommandFailure.failed(
+        return CommandFailure.relayed(
+                AgentException.Kind.FAILED,
                 problem.code(),
                 "the rollout of " + subject(snapshot.rollout()) + " is stalled"
                         + (waiting.isEmpty() ? "" : " on " + RolloutSnapshot.names(waiting)),
                 problem.why(),
-                problem.advice());
+                Advice.of(problem.advice()));
     }
 
     /** The subscribers in {@code missing} are not live, though they have to be. */
     private CommandFailure timedOut(RolloutSnapshot snapshot, List<Subscriber> missing, WaitLimit timeout) {
         if (snapshot.subscribers().isEmpty()) {
-            return CommandFailure.failed(
-                    TIMED_OUT,
+            return new CommandFailure(
+                    ErrorCode.ROLLOUT_TIMEOUT,
                     after(timeout) + subject(snapshot.rollout()) + " is live nowhere",
                     "nobody subscribes to it",
                     Advice.of("on each machine: ")
@@ -167,8 +166,8 @@ final class RolloutFailures {
                 .filter(one -> one.online() && one.explanation() != null)
                 .toList();
         if (!explained.isEmpty()) why += lineBreak() + reasons(explained);
-        return CommandFailure.failed(
-                TIMED_OUT,
+        return new CommandFailure(
+                ErrorCode.ROLLOUT_TIMEOUT,
                 after(timeout) + snapshot.liveSentence(subject(snapshot.rollout()), noun()),
                 why.isEmpty() ? null : why,
                 nextStep(snapshot));
@@ -207,8 +206,8 @@ final class RolloutFailures {
     }
 
     private static CommandFailure timedOutUnseen(Reference tag, WaitLimit timeout) {
-        return CommandFailure.failed(
-                TIMED_OUT,
+        return new CommandFailure(
+                ErrorCode.ROLLOUT_TIMEOUT,
                 after(timeout) + "the state of " + tag + " is unknown",
                 "the tracker is not answering, or has lost the move",
                 keepWatching(tag));
@@ -218,9 +217,10 @@ final class RolloutFailures {
         String message = id.versionReference() + " is not archived";
         String why = Printable.of(result.why());
         if (result.timedOut())
-            return CommandFailure.failed(TIMED_OUT, after(timeout) + message, why, keepWatching(id.reference()));
-        return CommandFailure.failed(
-                "archive-failed",
+            return new CommandFailure(
+                    ErrorCode.ROLLOUT_TIMEOUT, after(timeout) + message, why, keepWatching(id.reference()));
+        return new CommandFailure(
+                ErrorCode.ARCHIVE_FAILED,
                 message,
                 why,
                 Advice.of("the rollout is not affected; repair the archive, which tries again by itself, and check: ")
@@ -228,24 +228,24 @@ final class RolloutFailures {
     }
 
     private CommandFailure tooFewCopies(Reference version, int copies, Goal goal) {
-        return CommandFailure.failed(
-                TIMED_OUT,
+        return new CommandFailure(
+                ErrorCode.ROLLOUT_TIMEOUT,
                 after(goal.timeout()) + version + " is on " + copies + " of "
                         + Count.of(goal.copies(), output.isJson() ? "other peer" : "other machine"),
-                null,
                 "keep this machine running until a subscriber or a download has the version");
     }
 
     private CommandFailure superseded(long version, Rollout newer) {
-        return CommandFailure.failed(
-                SUPERSEDED,
+        return new CommandFailure(
+                ErrorCode.ROLLOUT_SUPERSEDED,
                 "the rollout of " + new VersionText(newer.reference(), version).onStderr(output) + " was superseded",
                 "the tag has moved again, to v" + newer.version(),
                 Advice.of("follow the new rollout: ").and(watchCommand(newer.reference())));
     }
 
     private static CommandFailure removed(Reference reference) {
-        return CommandFailure.failed(SUPERSEDED, reference + " was removed during the rollout", null, Advice.NONE);
+        return new CommandFailure(
+                ErrorCode.ROLLOUT_SUPERSEDED, reference + " was removed during the rollout", Advice.NONE);
     }
 
     CommandFailure notPaused(Rollout rollout) {
@@ -253,8 +253,8 @@ final class RolloutFailures {
         String why = rollout.pause() || rollout.soakSeconds() != null
                 ? "its canaries are not live yet"
                 : "it was started without --pause or --soak";
-        return CommandFailure.failed(
-                "rollout-not-paused",
+        return new CommandFailure(
+                ErrorCode.ROLLOUT_NOT_PAUSED,
                 "the rollout of " + subject(rollout) + " is not paused",
                 rollout.halted() ? "a failure has halted it" : why,
                 rollout.pause() && !rollout.halted()

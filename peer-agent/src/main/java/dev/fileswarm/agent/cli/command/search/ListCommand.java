@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.LookupService.Offers;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.service.offer.FileTable;
 import dev.fileswarm.agent.sharing.people.TableFile;
@@ -105,8 +106,8 @@ public final class ListCommand extends Command {
     private ExitStatus showCached() throws IOException {
         TableFile.Seen seen = fromAgent()
                 .or(this::fromFile)
-                .orElseThrow(() -> CommandFailure.notFound(
-                        "nothing-cached", "there is no cached list yet", Advice.ofCommand("list")));
+                .orElseThrow(() -> new CommandFailure(
+                        ErrorCode.NOTHING_CACHED, "there is no cached list yet", Advice.ofCommand("list")));
         List<FileRow> rows = seen.rows().stream().limit(limit).toList();
         boolean isCut = rows.size() < seen.rows().size();
         show(rows, output().wording("the cached list is empty", "no files were offered by anybody online"));

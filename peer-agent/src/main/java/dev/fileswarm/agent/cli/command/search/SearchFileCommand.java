@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Seconds;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.offer.Holders;
@@ -86,10 +87,8 @@ public final class SearchFileCommand extends Command {
 
     private CommandFailure missing() {
         return new CommandFailure(
-                ExitStatus.NO_PEERS,
-                "not-complete",
+                ErrorCode.NOT_COMPLETE,
                 Printable.escaped(file) + " is still not fully available after " + Count.of(wait, "second"),
-                null,
                 Advice.of("see what each machine has: ").command("search-file " + ShellWord.of(file)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.service;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -88,7 +89,7 @@ record FolderGrant(Path root, UserPrincipal account) {
     }
 
     private static CommandFailure refused(Path folder, String why, String whatToTry) {
-        return CommandFailure.failed(
-                "folder-not-granted", "cannot give " + folder + " to the system service", why, whatToTry);
+        return new CommandFailure(
+                ErrorCode.FOLDER_NOT_GRANTED, "cannot give " + folder + " to the system service", why, whatToTry);
     }
 }

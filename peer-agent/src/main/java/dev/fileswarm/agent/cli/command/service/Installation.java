@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.service;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,8 @@ record Installation(Path launcher, @Nullable Path packageFolder, Path javaHome) 
     static Installation of(Properties system) {
         String launcher = system.getProperty("fileswarm.launcher");
         if (launcher == null) {
-            throw CommandFailure.failed(
-                    "no-launcher",
+            throw new CommandFailure(
+                    ErrorCode.NO_LAUNCHER,
                     "cannot find the launcher",
                     "the agent's jar was started directly",
                     "run the bin/fileswarm of a package, or the ./fileswarm of a checkout");

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Leaving;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -60,8 +61,8 @@ final class Service {
     /** Starts the service anew, and waits until its agent accepts commands. */
     void restart() throws IOException, InterruptedException {
         if (!isInstalled()) {
-            throw CommandFailure.notFound(
-                    "no-service", "the service is not installed", Advice.ofCommand("service install"));
+            throw new CommandFailure(
+                    ErrorCode.NO_SERVICE, "the service is not installed", Advice.ofCommand("service install"));
         }
         systemctl.stop();
         // An agent that a command started in the background would hold the home's lock.
@@ -111,8 +112,8 @@ final class Service {
 
     private void requireName() {
         if (owner.config().name().isPresent()) return;
-        throw CommandFailure.notAllowed(
-                "not-joined",
+        throw new CommandFailure(
+                ErrorCode.NOT_JOINED,
                 owner.home().folder() + " has not joined a tracker",
                 "the service needs a name",
                 Advice.ofCommand("join 'LINK' --name NAME"));
@@ -128,7 +129,7 @@ final class Service {
     }
 
     private CommandFailure notStarted(String why) {
-        return CommandFailure.failed(
-                "service-failed", unit.name() + " is installed but did not start", why, systemctl.logCommand());
+        return new CommandFailure(
+                ErrorCode.SERVICE_FAILED, unit.name() + " is installed but did not start", why, systemctl.logCommand());
     }
 }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubToken;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.AwsVariables;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,11 +97,11 @@ public final class SystemAccount {
                     "--system cannot be combined with --home or --as", "leave them out; the service's home is " + HOME);
         }
         if (!tools.userId().equals("0")) {
-            throw CommandFailure.notAllowed("root-required", "--system needs root", null, "run this command with sudo");
+            throw new CommandFailure(ErrorCode.ROOT_REQUIRED, "--system needs root", "run this command with sudo");
         }
         if (!tools.run("id", List.of(NAME)).isOk()) {
-            throw CommandFailure.notFound(
-                    "no-service",
+            throw new CommandFailure(
+                    ErrorCode.NO_SERVICE,
                     "the system service is not set up: there is no account \"" + NAME + "\"",
                     "install the .deb, or run the tracker's install line with --system");
         }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +33,8 @@ record SystemTools(Map<String, String> environment) {
 
     Path require(String tool) {
         return find(tool)
-                .orElseThrow(() -> CommandFailure.failed(
-                        "missing-tool", tool + " is not on the PATH", null, "install " + tool + ", or correct PATH"));
+                .orElseThrow(() -> new CommandFailure(
+                        ErrorCode.MISSING_TOOL, tool + " is not on the PATH", "install " + tool + ", or correct PATH"));
     }
 
     Result run(String tool, List<String> arguments) throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.service;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +34,9 @@ record SystemUnit(Path root, Installation installation, Systemctl systemctl) imp
     public String definition() throws IOException {
         Path top = installation.packageFolder();
         if (top == null) {
-            throw CommandFailure.failed(
-                    "not-installed",
+            throw new CommandFailure(
+                    ErrorCode.NOT_INSTALLED,
                     "the system service cannot run from a source checkout",
-                    null,
                     "install it first: sudo ./fileswarm install --prefix /usr/local");
         }
         return Files.readString(top.resolve("lib/systemd").resolve(name()))

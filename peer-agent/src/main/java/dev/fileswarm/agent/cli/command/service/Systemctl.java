@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.service;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +31,8 @@ final class Systemctl {
     }
 
     static CommandFailure noSystemd(String why) {
-        return CommandFailure.failed(
-                "no-systemd",
+        return new CommandFailure(
+                ErrorCode.NO_SYSTEMD,
                 "a service needs systemd",
                 why,
                 Advice.of("have this machine's own service manager run: ").command("peer"));
@@ -87,8 +88,8 @@ final class Systemctl {
     private String require(String... arguments) throws IOException, InterruptedException {
         SystemTools.Result result = query(arguments);
         if (result.isOk()) return result.output();
-        throw CommandFailure.failed(
-                "service-failed", "systemctl " + arguments[0] + " failed", result.output(), logCommand());
+        throw new CommandFailure(
+                ErrorCode.SERVICE_FAILED, "systemctl " + arguments[0] + " failed", result.output(), logCommand());
     }
 
     private SystemTools.Result query(String... arguments) throws IOException, InterruptedException {

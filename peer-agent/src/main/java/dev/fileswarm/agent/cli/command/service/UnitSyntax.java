@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.service;
 
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.nio.file.Path;
 
 /** Quotes values for unit files, so that systemd expands nothing in them. See systemd.syntax(7) and systemd.service(5). */
@@ -37,8 +38,8 @@ final class UnitSyntax {
     }
 
     private static CommandFailure unsupported(String path, String character) {
-        return CommandFailure.failed(
-                "unsupported-path",
+        return new CommandFailure(
+                ErrorCode.UNSUPPORTED_PATH,
                 "a service cannot use " + Printable.escaped(path),
                 "the path contains " + character,
                 "move or rename that folder");

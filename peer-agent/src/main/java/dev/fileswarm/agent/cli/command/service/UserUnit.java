@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,8 +87,8 @@ record UserUnit(String name, Path file, Home home, Installation installation, Sy
     private void enableLingering(String user) throws IOException, InterruptedException {
         SystemTools.Result result = tools.run("loginctl", List.of("--no-ask-password", "enable-linger", user));
         if (result.isOk()) return;
-        throw CommandFailure.notAllowed(
-                "linger-refused",
+        throw new CommandFailure(
+                ErrorCode.LINGER_REFUSED,
                 "this account may not start services at boot",
                 result.output(),
                 "sudo loginctl enable-linger " + user);

@@ -7,7 +7,7 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -38,8 +38,7 @@ final class FolderOffers {
         while (true) {
             Optional<String> answer = answers.ask(question).map(text -> text.toLowerCase(Locale.ROOT));
             if (answer.isEmpty())
-                throw new CommandFailure(
-                        ExitStatus.INTERRUPTED, "interrupted", "no answer; nothing was shared", null, Advice.NONE);
+                throw new CommandFailure(ErrorCode.INTERRUPTED, "no answer; nothing was shared", Advice.NONE);
             if (Set.of("", "y", "yes").contains(answer.get())) return true;
             if (Set.of("n", "no").contains(answer.get())) return false;
             question = "Answer y or n: ";

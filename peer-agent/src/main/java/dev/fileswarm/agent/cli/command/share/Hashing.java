@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileChangingException;
 import dev.fileswarm.agent.content.hash.HashedFile;
 import dev.fileswarm.agent.content.hash.MadeUpFileException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,10 +27,9 @@ final class Hashing {
                     layoutOf,
                     (done, total) -> output.progress("hashing " + file.getFileName(), done, total));
         } catch (FileChangingException e) {
-            throw CommandFailure.failed(
-                    "file-changing",
+            throw new CommandFailure(
+                    ErrorCode.FILE_CHANGING,
                     file + " changed while it was being read",
-                    null,
                     "try again when nothing is writing to it");
         } catch (MadeUpFileException e) {
             throw CommandFailure.usage(file + " is a virtual file without a fixed size", "copy it, and use the copy");
@@ -43,7 +43,7 @@ final class Hashing {
             throw CommandFailure.usage(file + " is a folder", "name the files in it");
         }
         if (!Files.exists(file)) {
-            throw MissingPath.failure(file, "no-such-file", "file", "check the path");
+            throw MissingPath.failure(file, ErrorCode.NO_SUCH_FILE, "file", "check the path");
         }
         if (!Files.isRegularFile(file)) {
             throw CommandFailure.usage(file + " is not a regular file", "copy its data to a file first");

@@ -18,6 +18,7 @@ import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
@@ -171,6 +172,6 @@ public final class OfferCommand extends Command {
         Advice why = !isBareName || config().sharedFolder().isPresent()
                 ? Advice.of("check the path")
                 : Advice.of("check the name, or set the folder to look in: ").command("setdir DIR");
-        throw MissingPath.failure(here, "file-not-found", "file", why);
+        throw MissingPath.failure(here, ErrorCode.FILE_NOT_FOUND, "file", why);
     }
 }

@@ -31,6 +31,7 @@ import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.sharing.tree.share.SnapshotAdvice;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
@@ -162,7 +163,7 @@ public final class PushCommand extends Command implements Resumable {
         }
         Path source = surroundings().resolveForAgent(path);
         if (!Files.exists(source))
-            throw CommandFailure.notFound("file-not-found", "no such file or folder: " + source, "check the path");
+            throw new CommandFailure(ErrorCode.FILE_NOT_FOUND, "no such file or folder: " + source, "check the path");
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
         ScanOptions options = TreePublisher.scanOptions(scan.exclude, links);
         PushRequest request = new PushRequest(
@@ -253,8 +254,10 @@ public final class PushCommand extends Command implements Resumable {
         if (reuse == null) return null;
         Path base = surroundings().resolveForAgent(reuse);
         if (!Files.exists(base))
-            throw CommandFailure.notFound(
-                    "file-not-found", "no such file or folder: " + base, "check the path of --reuse, or leave it out");
+            throw new CommandFailure(
+                    ErrorCode.FILE_NOT_FOUND,
+                    "no such file or folder: " + base,
+                    "check the path of --reuse, or leave it out");
         return base.toString();
     }
 
@@ -287,10 +290,8 @@ public final class PushCommand extends Command implements Resumable {
 
     private static CommandFailure invalidName(IllegalArgumentException cause) {
         return new CommandFailure(
-                ExitStatus.USAGE,
-                "bad-reference",
+                ErrorCode.BAD_REFERENCE,
                 cause.getMessage(),
-                null,
                 Advice.of("give a name without a version number: ").command("push PATH [OWNER/]NAME[:TAG]"));
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +22,6 @@ final class RemovalQuestion {
         String question = "Remove " + subject + "? This cannot be undone. [y/N] ";
         String answer = answers.ask(invocation.output().question(question)).orElse("");
         if (YES.contains(answer.toLowerCase(Locale.ROOT))) return;
-        throw CommandFailure.failed("not-confirmed", "nothing was removed", null, "answer \"y\", or pass --yes");
+        throw new CommandFailure(ErrorCode.NOT_CONFIRMED, "nothing was removed", "answer \"y\", or pass --yes");
     }
 }

@@ -72,9 +72,7 @@ public final class RmCommand extends Command {
     /** Rewords the failure if the argument is the name or path of a file that this machine offers. */
     private void requireNotOffered(CommandFailure failure) throws IOException, AgentException, InterruptedException {
         if (!output().isJson() && isOffered())
-            throw new CommandFailure(
-                    failure.status(),
-                    failure.code(),
+            throw failure.reworded(
                     reference + " is an offered file, and rm removes only artifacts",
                     null,
                     Advice.of("stop offering it: ").command("withdraw " + ShellWord.of(reference)));

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
@@ -80,8 +81,7 @@ public final class VerifyCommand extends Command {
         long differences = LocalTrees.compare(local, found.indexFile(), filter, options, output());
         if (differences > 0) {
             throw new CommandFailure(
-                    ExitStatus.INTEGRITY,
-                    "content-differs",
+                    ErrorCode.CONTENT_DIFFERS,
                     file + " does not match " + version,
                     Count.of(differences, "difference"),
                     "download it again into another folder; if it was pushed with --follow-links, pass that option here too");
@@ -120,8 +120,7 @@ public final class VerifyCommand extends Command {
 
     private CommandFailure mismatch(String why) {
         return new CommandFailure(
-                ExitStatus.INTEGRITY,
-                "content-differs",
+                ErrorCode.CONTENT_DIFFERS,
                 file + " does not match " + id,
                 why,
                 Advice.of("download it again: ").command("get " + id));

@@ -60,10 +60,8 @@ final class LiveWait {
                         && status.subscription().archive() == subscription.archive())
                 .toList();
         if (!statuses.isEmpty()) return statuses;
-        throw new AgentException(
-                ErrorCode.SUBSCRIPTION_NOT_FOUND,
-                "the subscription to " + subscription.reference() + " has been removed",
-                "");
+        throw ErrorCode.SUBSCRIPTION_NOT_FOUND.exception(
+                "the subscription to " + subscription.reference() + " has been removed", "");
     }
 
     /** Fails if an artifact fails, or on the timeout. The subscription stays in either case. */
@@ -138,8 +136,8 @@ final class LiveWait {
         Optional<Health> trouble =
                 status.trouble().filter(health -> Objects.equals(health.version(), status.wantedVersion()));
         if (status.progress().state() == State.LIVE && trouble.isPresent())
-            throw CommandFailure.failed(
-                    "update-failed",
+            throw new CommandFailure(
+                    ErrorCode.UPDATE_FAILED,
                     status.artifact() + " is unhealthy",
                     excerpt(trouble.get().reason()),
                     RECOVERS);
@@ -147,8 +145,8 @@ final class LiveWait {
         // A failed start, unlike a failed hook, ends when a check passes.
         boolean recovers = trouble.isPresent()
                 && Objects.equals(trouble.get().reason(), status.progress().reason());
-        throw CommandFailure.failed(
-                "update-failed",
+        throw new CommandFailure(
+                ErrorCode.UPDATE_FAILED,
                 "cannot update " + status.folder(),
                 excerpt(status.progress().reason()),
                 recovers && !output.isJson()
@@ -157,8 +155,8 @@ final class LiveWait {
     }
 
     private CommandFailure timedOut(SubscriptionStatus status) {
-        return CommandFailure.failed(
-                "wait-timeout",
+        return new CommandFailure(
+                ErrorCode.WAIT_TIMEOUT,
                 "timed out: " + status.artifact() + " is "
                         + (status.health().isPresent()
                                 ? StatusRows.state(status)

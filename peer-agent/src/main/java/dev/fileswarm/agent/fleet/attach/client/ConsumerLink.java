@@ -37,8 +37,7 @@ final class ConsumerLink implements AutoCloseable {
         Optional<Path> target = AttachPoint.versionAt(link).map(point::folderOf);
         boolean isOwn = target.isPresent() && target.get().equals(Files.readSymbolicLink(link));
         if (!isOwn && Files.exists(link, LinkOption.NOFOLLOW_LINKS))
-            throw new AgentException(
-                    ErrorCode.FILE_EXISTS,
+            throw ErrorCode.FILE_EXISTS.exception(
                     link + " exists, and is no link to a version in " + point.folder(),
                     "move it away, or choose another --link");
         Files.createDirectories(Objects.requireNonNull(link.getParent()));
@@ -46,8 +45,8 @@ final class ConsumerLink implements AutoCloseable {
         this.lock = FolderLock.tryExclusive(state);
         if (lock.state() == FolderLock.State.BUSY) {
             lock.close();
-            throw new AgentException(
-                    ErrorCode.FILE_IN_USE, "another process is attached through " + link, "choose another --link");
+            throw ErrorCode.FILE_IN_USE.exception(
+                    "another process is attached through " + link, "choose another --link");
         }
     }
 

@@ -26,16 +26,14 @@ final class FolderCheck {
         Optional<Reference> tag = point.tag();
         if (tag.isPresent()) return "a live version of " + tag.get() + " in " + folder;
         if (isInUse)
-            throw new AgentException(
-                    ErrorCode.NOT_ATTACHABLE,
+            throw ErrorCode.NOT_ATTACHABLE.exception(
                     folder + " is not attachable",
                     "add --attachable to its subscription, or attachable = true in the agent's settings");
         if (!Files.exists(folder)) return folder + ", which does not exist yet" + attachableSiblings(folder);
         try (Stream<Path> children = Files.list(folder)) {
             Optional<Path> artifact = children.filter(FolderCheck::hasCurrent).findFirst();
             if (artifact.isPresent())
-                throw new AgentException(
-                        ErrorCode.NOT_ATTACHABLE,
+                throw ErrorCode.NOT_ATTACHABLE.exception(
                         folder + " is not the folder of one artifact",
                         "attach to a subfolder, such as " + artifact.get());
         }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.fleet.attach.client;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.BooleanSupplier;
@@ -17,11 +18,8 @@ public final class ReadinessServer implements AutoCloseable {
         try {
             server = HttpServer.create(new InetSocketAddress(port), 0);
         } catch (IOException e) {
-            throw new AgentException(
-                    AgentException.Kind.FAILED,
-                    "port-unavailable",
-                    "cannot serve readiness on port " + port + ": " + e.getMessage(),
-                    "choose another --ready-port");
+            throw ErrorCode.PORT_UNAVAILABLE.exception(
+                    "cannot serve readiness on port " + port + ": " + e.getMessage(), "choose another --ready-port");
         }
         server.createContext("/ready", exchange -> {
             try (exchange) {

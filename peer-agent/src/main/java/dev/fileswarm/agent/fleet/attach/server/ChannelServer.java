@@ -65,10 +65,8 @@ public final class ChannelServer implements AutoCloseable {
     public static ChannelServer start(AttachPoint point, Roster roster, Runnable afterTurn)
             throws AgentException, IOException {
         if (isServed(point))
-            throw new AgentException(
-                    ErrorCode.FILE_IN_USE,
-                    "another agent serves the consumers of " + point.folder(),
-                    "stop that agent");
+            throw ErrorCode.FILE_IN_USE.exception(
+                    "another agent serves the consumers of " + point.folder(), "stop that agent");
         ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             point.bind(listener);

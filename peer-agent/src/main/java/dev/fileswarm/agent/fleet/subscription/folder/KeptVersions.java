@@ -236,8 +236,7 @@ public final class KeptVersions {
     public static void requireAllowedSize(Subscription subscription, ArtifactVersion wanted) throws AgentException {
         Long maxBytes = subscription.maxBytes();
         if (maxBytes == null || wanted.size() <= maxBytes) return;
-        throw new AgentException(
-                ErrorCode.TREE_TOO_LARGE,
+        throw ErrorCode.TREE_TOO_LARGE.exception(
                 wanted.reference() + " has " + PlainFiles.size(wanted.size()) + ", and this machine accepts at most "
                         + PlainFiles.size(maxBytes),
                 "raise --max-size on this machine");
@@ -251,10 +250,8 @@ public final class KeptVersions {
         Path path = folder.folderOf(wanted.number());
         boolean isOwn = known.isPresent() && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
         if (isOwn || !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) return known;
-        throw new AgentException(
-                ErrorCode.FILE_EXISTS,
-                path + " exists, and Fileswarm did not download " + wanted.reference() + " to it",
-                "move it away");
+        throw ErrorCode.FILE_EXISTS.exception(
+                path + " exists, and Fileswarm did not download " + wanted.reference() + " to it", "move it away");
     }
 
     private Version add(ArtifactVersion wanted, Downloader downloader)

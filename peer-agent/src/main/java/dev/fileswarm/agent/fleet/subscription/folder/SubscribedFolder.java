@@ -88,8 +88,8 @@ public final class SubscribedFolder implements AutoCloseable {
             lock = FileChannel.open(
                     path.resolve(OWN_FOLDER).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (!tryLock(lock::tryLock)) {
-                throw new AgentException(
-                        ErrorCode.FILE_IN_USE, "another subscription is updating " + path, "choose another folder");
+                throw ErrorCode.FILE_IN_USE.exception(
+                        "another subscription is updating " + path, "choose another folder");
             }
             SubscribedFolder folder =
                     new SubscribedFolder(path, lock, read(path).orElseGet(() -> FolderRecord.empty(artifact)));
@@ -122,7 +122,7 @@ public final class SubscribedFolder implements AutoCloseable {
         Path folder = subscription.folderPath();
         try {
             if (Files.exists(folder) && !Files.isDirectory(folder)) {
-                throw new AgentException(ErrorCode.FILE_EXISTS, folder + " is not a folder", "choose another folder");
+                throw ErrorCode.FILE_EXISTS.exception(folder + " is not a folder", "choose another folder");
             }
             if (pattern.name() != null) requireUsable(folder, pattern.owner() + "/" + pattern.name());
             if (!Files.isDirectory(folder)) Files.createDirectories(folder);
@@ -137,15 +137,12 @@ public final class SubscribedFolder implements AutoCloseable {
     public static void requireUsable(Path path, String artifact) throws AgentException, IOException {
         Optional<FolderRecord> state = read(path);
         if (state.isPresent() && !Reference.parse(state.get().artifact()).equals(Reference.parse(artifact))) {
-            throw new AgentException(
-                    ErrorCode.FILE_EXISTS,
-                    path + " holds versions of " + state.get().artifact(),
-                    "choose another folder, or delete this one");
+            throw ErrorCode.FILE_EXISTS.exception(
+                    path + " holds versions of " + state.get().artifact(), "choose another folder, or delete this one");
         }
         boolean isOwnLink = state.isPresent() && linkedVersion(path).isPresent();
         if (!isOwnLink && Files.exists(path.resolve(CURRENT), LinkOption.NOFOLLOW_LINKS)) {
-            throw new AgentException(
-                    ErrorCode.FILE_EXISTS,
+            throw ErrorCode.FILE_EXISTS.exception(
                     path.resolve(CURRENT) + " exists, and Fileswarm did not create it",
                     "move it away, or choose another folder");
         }
@@ -168,8 +165,7 @@ public final class SubscribedFolder implements AutoCloseable {
     public static void requireOwnOrAbsent(Path path) throws AgentException {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS) || (!Files.isSymbolicLink(path) && isSubscribed(path)))
             return;
-        throw new AgentException(
-                ErrorCode.FILE_EXISTS, path + " exists, and Fileswarm did not create it", "move it away");
+        throw ErrorCode.FILE_EXISTS.exception(path + " exists, and Fileswarm did not create it", "move it away");
     }
 
     public static boolean isSubscribed(Path path) {
@@ -205,8 +201,7 @@ public final class SubscribedFolder implements AutoCloseable {
         } catch (JacksonException e) {
             problem = " is damaged";
         }
-        throw new AgentException(
-                ErrorCode.FILE_UNREADABLE, file + problem, "move " + path + " away, and subscribe again");
+        throw ErrorCode.FILE_UNREADABLE.exception(file + problem, "move " + path + " away, and subscribe again");
     }
 
     private static Path stateFile(Path path) {

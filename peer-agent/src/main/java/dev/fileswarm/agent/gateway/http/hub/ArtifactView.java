@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -38,9 +39,7 @@ sealed interface ArtifactView {
                 throw e;
             }
             if (!answer.cached()) return Optional.of(answer.version());
-            throw new AgentException(
-                    AgentException.Kind.FAILED,
-                    "tracker-unreachable",
+            throw ErrorCode.TRACKER_UNREACHABLE.exception(
                     "the tracker is unavailable, and this gateway has not served that revision before",
                     "repeat the request when the tracker is back");
         }

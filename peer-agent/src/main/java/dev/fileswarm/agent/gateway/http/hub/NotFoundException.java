@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http.hub;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.hub.Provenance;
 import dev.fileswarm.agent.gateway.mirror.MirrorException;
@@ -29,7 +30,7 @@ final class NotFoundException extends AgentException {
     }
 
     private NotFoundException(String code, String reason, String message) {
-        super(Kind.NOT_FOUND, code, message, "");
+        super(Kind.NOT_FOUND, code, message, Advice.NONE, null);
         this.reason = reason;
     }
 

@@ -106,7 +106,7 @@ final class Snapshots {
             throw miss instanceof NotFoundException notFound ? notFound.after(e) : miss;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AgentException(ErrorCode.AGENT_ENDING, "the gateway is stopping", "");
+            throw ErrorCode.AGENT_ENDING.exception("the gateway is stopping", "");
         }
     }
 }

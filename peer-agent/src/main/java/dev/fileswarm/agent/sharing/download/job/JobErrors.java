@@ -15,52 +15,46 @@ final class JobErrors {
     private JobErrors() {}
 
     static AgentException agentEnding() {
-        return new AgentException(ErrorCode.AGENT_ENDING, "the agent is shutting down", "try again");
+        return ErrorCode.AGENT_ENDING.exception("the agent is shutting down", "try again");
     }
 
     static AgentException notFound(String name) {
-        return new AgentException(
-                ErrorCode.DOWNLOAD_NOT_FOUND,
-                "no such download: \"" + name + "\"",
-                Advice.of("list them: ").command("downloads"));
+        return ErrorCode.DOWNLOAD_NOT_FOUND.exception(
+                "no such download: \"" + name + "\"", Advice.of("list them: ").command("downloads"));
     }
 
     static AgentException targetInUse(FetchRequest request) {
-        return new AgentException(
-                ErrorCode.DOWNLOAD_RUNNING,
+        return ErrorCode.DOWNLOAD_RUNNING.exception(
                 request.fileName() + " is already being downloaded into " + request.folder(),
                 Advice.of("choose another name (-o NAME), or see its progress: ")
                         .command("downloads"));
     }
 
     static AgentException stillRunning(FetchRequest request) {
-        return new AgentException(
-                ErrorCode.DOWNLOAD_RUNNING, request.fileName() + " has not stopped yet", "try again in a moment");
+        return ErrorCode.DOWNLOAD_RUNNING.exception(
+                request.fileName() + " has not stopped yet", "try again in a moment");
     }
 
     static AgentException alreadyFinished(FetchRequest request) {
-        return new AgentException(
-                ErrorCode.DOWNLOAD_FINISHED, request.fileName() + " is already downloaded: " + request.target(), "");
+        return ErrorCode.DOWNLOAD_FINISHED.exception(
+                request.fileName() + " is already downloaded: " + request.target(), "");
     }
 
     static AgentException alreadyPartial(FetchRequest request) {
-        return new AgentException(
-                ErrorCode.DOWNLOAD_FINISHED,
+        return ErrorCode.DOWNLOAD_FINISHED.exception(
                 "the requested chunks of " + request.fileName() + " are already downloaded",
                 Advice.of("download the rest: ").command("resume FILE"));
     }
 
     static AgentException cancelled(FetchRequest request) {
-        return new AgentException(
-                ErrorCode.CANCELLED,
+        return ErrorCode.CANCELLED.exception(
                 "the download of " + request.fileName() + " was cancelled",
                 Advice.toRepeat("run the same command again to restart it"));
     }
 
     /** The idle timeout of a caller that joined the job of another caller has expired. */
     static AgentException joinTimedOut(FetchRequest request, DownloadProgress progress) {
-        return new AgentException(
-                ErrorCode.NO_SOURCE,
+        return ErrorCode.NO_SOURCE.exception(
                 "gave up waiting for the running download, which receives no data (" + progress.waiting() + ")",
                 Advice.of("see what it is waiting for: ")
                         .command("why " + request.contentId().shortForm()));
@@ -70,6 +64,6 @@ final class JobErrors {
     static AgentException combined(List<AgentException> failures, String remark) {
         AgentException first = failures.getFirst();
         String messages = failures.stream().map(AgentException::getMessage).collect(Collectors.joining("; "));
-        return new AgentException(first.kind(), first.code(), messages + remark, first.advice());
+        return first.reworded(messages + remark, first.advice());
     }
 }

@@ -87,8 +87,7 @@ final class ContentQueue {
                 String reason = "the same content is being downloaded as " + first.purpose.description();
                 RunningDownload engine = first.engine;
                 if (engine != null && patience.isOver(engine.progress(), System.nanoTime())) {
-                    throw new AgentException(
-                            ErrorCode.NO_SOURCE,
+                    throw ErrorCode.NO_SOURCE.exception(
                             "gave up waiting: " + reason + ", and receives no data",
                             Advice.of("see what that download is waiting for: ").command("why"));
                 }
@@ -116,8 +115,7 @@ final class ContentQueue {
                 onDemand.cancel().run();
             // One program may read both streams in step, as diff does, and would wait for ever.
             if (earlier.purpose instanceof Purpose.Streaming && purpose instanceof Purpose.Streaming) {
-                throw new AgentException(
-                        ErrorCode.CONTENT_BEING_FETCHED,
+                throw ErrorCode.CONTENT_BEING_FETCHED.exception(
                         "the same content is already being downloaded as " + earlier.purpose.description(),
                         Advice.toRepeat("repeat the command when that has finished, or save the content to a file"));
             }

@@ -42,8 +42,7 @@ final class ExistingTarget {
 
     static void requireNoFolder(Path target) throws AgentException {
         if (!Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) return;
-        throw new AgentException(
-                ErrorCode.FILE_EXISTS,
+        throw ErrorCode.FILE_EXISTS.exception(
                 target + " is a folder, and --force does not delete folders to make room for a file",
                 "move it away, or choose another name (-o NAME) or folder (--into DIR)");
     }
@@ -54,8 +53,7 @@ final class ExistingTarget {
             throws AgentException, IOException, InterruptedException {
         Optional<Difference> difference = firstDifference(target, download, index, mayLack, progress);
         if (difference.isEmpty()) return;
-        throw new AgentException(
-                ErrorCode.FILE_EXISTS,
+        throw ErrorCode.FILE_EXISTS.exception(
                 target + " exists and differs from "
                         + download.tree().reference() + " ("
                         + TreePaths.quote(difference.get().path()) + ": "

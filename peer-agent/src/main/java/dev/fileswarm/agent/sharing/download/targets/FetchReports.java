@@ -73,7 +73,7 @@ final class FetchReports {
         };
         return failed.reason() == FailureReason.KEPT_FILE_DAMAGED
                 ? new KeptFileDamagedException(failed.message(), advice)
-                : new AgentException(code, failed.message(), advice);
+                : code.exception(failed.message(), advice);
     }
 
     private static Integer lastByte(PartFile part, ChunkSet held) throws StoreException {

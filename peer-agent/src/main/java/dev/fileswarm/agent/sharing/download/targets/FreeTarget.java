@@ -25,8 +25,7 @@ final class FreeTarget {
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         }
-        throw new AgentException(
-                ErrorCode.FILE_EXISTS,
+        throw ErrorCode.FILE_EXISTS.exception(
                 target + " already exists",
                 "choose another name (-o NAME) or folder (--into DIR), or overwrite it with --force");
     }
@@ -38,7 +37,7 @@ final class FreeTarget {
 
     /** Nothing puts a file in its place, so whatever came would never get its name. */
     private static AgentException isFolder(Path target) {
-        return new AgentException(
-                ErrorCode.FILE_EXISTS, target + " is a folder", "choose another name (-o NAME) or folder (--into DIR)");
+        return ErrorCode.FILE_EXISTS.exception(
+                target + " is a folder", "choose another name (-o NAME) or folder (--into DIR)");
     }
 }

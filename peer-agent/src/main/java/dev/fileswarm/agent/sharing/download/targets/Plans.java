@@ -51,10 +51,8 @@ final class Plans {
         ChunkSet chosen = ChunkSet.none(count);
         for (int chunk : chunks) {
             if (chunk < 0 || chunk >= count) {
-                throw new AgentException(
-                        ErrorCode.NO_SUCH_CHUNK,
-                        "no such chunk: " + chunk,
-                        "this content has chunks 0 to " + (count - 1));
+                throw ErrorCode.NO_SUCH_CHUNK.exception(
+                        "no such chunk: " + chunk, "this content has chunks 0 to " + (count - 1));
             }
             chosen.add(new ChunkIndex(chunk));
         }

@@ -82,15 +82,13 @@ record TreeDownload(ContentId body, TreeRequest tree, FetchOptions options, Tree
     /** Fails if the patterns select nothing, or if a link leaves the tree and the receiver has not allowed that. */
     void requireAcceptable(TreeIndex index) throws AgentException {
         if (!filter.selectsAll() && !filter.entriesOf(index).iterator().hasNext()) {
-            throw new AgentException(
-                    ErrorCode.FILE_NOT_FOUND,
+            throw ErrorCode.FILE_NOT_FOUND.exception(
                     "the patterns select nothing in " + tree.reference(),
                     Advice.ofCommand("ls").and(" lists the files of an artifact"));
         }
         Optional<TreeEntry.Link> outside = tree.outsideLinks() ? Optional.empty() : index.firstOutsideLink();
         if (outside.isPresent()) {
-            throw new AgentException(
-                    ErrorCode.UNSAFE_LINK,
+            throw ErrorCode.UNSAFE_LINK.exception(
                     tree.reference() + " is refused: the link "
                             + TreePaths.quote(outside.get().path()) + " points to "
                             + TreePaths.quote(outside.get().target()) + ", which is outside the tree",

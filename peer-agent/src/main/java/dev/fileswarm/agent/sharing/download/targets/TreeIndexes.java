@@ -64,8 +64,7 @@ public final class TreeIndexes {
             return fetch(version, FetchOptions.givingUpAfter(OPTIONAL_INDEX_TIMEOUT_SECONDS), _ -> {});
         } catch (AgentException e) {
             if (!e.is(ErrorCode.NO_SOURCE)) throw e;
-            throw new AgentException(
-                    ErrorCode.NO_SOURCE, "no machine that is online has " + version.reference(), e.advice());
+            throw ErrorCode.NO_SOURCE.exception("no machine that is online has " + version.reference(), e.advice());
         }
     }
 

@@ -128,8 +128,7 @@ final class TreeTarget implements JobTarget {
     }
 
     private static AgentException unavailable(AgentException noSource, TreeDownload download) {
-        return new AgentException(
-                ErrorCode.NO_SOURCE,
+        return ErrorCode.NO_SOURCE.exception(
                 String.valueOf(noSource.getMessage()),
                 Advice.of(
                                 "its publisher may be offline, or have overwritten a version that was pushed without --snapshot; see which are online: ")

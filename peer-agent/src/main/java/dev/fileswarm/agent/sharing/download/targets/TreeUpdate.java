@@ -119,8 +119,7 @@ final class TreeUpdate implements AutoCloseable {
         boolean isSamePart = recorded.include().equals(wanted.include())
                 && recorded.exclude().equals(wanted.exclude());
         if (isSamePart || download.filter().selectsAll() || recorded.tree().equals(wanted.id())) return;
-        throw new AgentException(
-                ErrorCode.FILE_EXISTS,
+        throw ErrorCode.FILE_EXISTS.exception(
                 request.target() + " holds v" + recorded.version()
                         + ", and updating only this part would mix two versions",
                 "use the patterns of the earlier download or none, or choose another name (-o NAME)");

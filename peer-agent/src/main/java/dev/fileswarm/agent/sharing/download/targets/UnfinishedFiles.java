@@ -152,8 +152,7 @@ public final class UnfinishedFiles implements AutoCloseable {
     private PartFile use(Key key) throws AgentException {
         PartFile part = open.get(key);
         if (inUse.add(part)) return part;
-        throw new AgentException(
-                ErrorCode.DOWNLOAD_RUNNING,
+        throw ErrorCode.DOWNLOAD_RUNNING.exception(
                 key.name() + " is already being downloaded into " + key.folder(),
                 "wait for that download, or choose another name (-o NAME)");
     }

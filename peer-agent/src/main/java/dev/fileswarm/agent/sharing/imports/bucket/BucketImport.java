@@ -99,8 +99,7 @@ public record BucketImport(Importer importer, ObjectStore store, BucketPath sour
         } catch (AgentException e) {
             if (!e.is(ErrorCode.OBJECT_CHANGED) && !e.is(ErrorCode.OBJECT_NOT_FOUND)) throw e;
         }
-        throw new AgentException(
-                ErrorCode.OBJECT_CHANGED,
+        throw ErrorCode.OBJECT_CHANGED.exception(
                 source + " has changed during the import, so nothing is published",
                 Advice.toRepeat(
                         "repeat the command when its writer has finished; unchanged objects are not downloaded again"));
@@ -110,8 +109,7 @@ public record BucketImport(Importer importer, ObjectStore store, BucketPath sour
             throws AgentException, IOException, InterruptedException {
         ArtifactVersion version = archived.version();
         if (version.scope().isPrivate() && !scope.isPrivate())
-            throw new AgentException(
-                    ErrorCode.NOT_PERMITTED,
+            throw ErrorCode.NOT_PERMITTED.exception(
                     version.reference() + " is private, and every machine could read this import",
                     "name its readers with --readers");
         Path indexFile = folder.sibling("index");
@@ -119,10 +117,8 @@ public record BucketImport(Importer importer, ObjectStore store, BucketPath sour
             Map<String, Long> sizes =
                     filter.filesOf(index).collect(Collectors.toMap(TreeEntry.File::path, TreeEntry.File::sizeBytes));
             if (sizes.isEmpty() && !filter.selectsAll())
-                throw new AgentException(
-                        ErrorCode.OBJECT_NOT_FOUND,
-                        "no file of " + source + " matches the patterns",
-                        "check --include and --exclude");
+                throw ErrorCode.OBJECT_NOT_FOUND.exception(
+                        "no file of " + source + " matches the patterns", "check --include and --exclude");
             folder.prepare(sizes);
             long receivedBytes = archived.restoreFiles(
                     index,

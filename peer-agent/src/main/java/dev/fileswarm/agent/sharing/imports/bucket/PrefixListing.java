@@ -67,22 +67,17 @@ record PrefixListing(BucketPath folder, NavigableMap<String, File> files, Set<St
         if (single.isPresent()) add.visit(single.get());
         if (files.isEmpty())
             throw omitted.get() == 0
-                    ? new AgentException(
-                            ErrorCode.OBJECT_NOT_FOUND,
-                            source + " has no objects",
-                            "check the prefix, which must end at a slash or be a whole key")
-                    : new AgentException(
-                            ErrorCode.OBJECT_NOT_FOUND,
-                            "no object of " + source + " matches the patterns",
-                            "check --include and --exclude");
+                    ? ErrorCode.OBJECT_NOT_FOUND.exception(
+                            source + " has no objects", "check the prefix, which must end at a slash or be a whole key")
+                    : ErrorCode.OBJECT_NOT_FOUND.exception(
+                            "no object of " + source + " matches the patterns", "check --include and --exclude");
         for (String path : List.copyOf(files.keySet())) {
             String next = files.ceilingKey(path + "/");
             // Some tools mark a folder by an empty object without a slash.
             if (next != null
                     && next.startsWith(path + "/")
                     && Objects.requireNonNull(files.remove(path)).sizeBytes() > 0)
-                throw new AgentException(
-                        ErrorCode.NAME_REFUSED,
+                throw ErrorCode.NAME_REFUSED.exception(
                         TreePaths.quote(path) + " is both an object and a folder in " + source,
                         "rename one of them, or leave them out with --exclude");
         }
@@ -100,18 +95,15 @@ record PrefixListing(BucketPath folder, NavigableMap<String, File> files, Set<St
 
     private static void requireImportable(BucketPath source, String path, int count) throws AgentException {
         if (!ImportFolder.isSafe(path))
-            throw new AgentException(
-                    ErrorCode.NAME_REFUSED,
+            throw ErrorCode.NAME_REFUSED.exception(
                     source + " has the key " + TreePaths.quote(path) + ", which is no valid path inside a folder",
                     "rename the object, or leave it out with --exclude");
         if (ArchivedVersion.isPartOfArchive(source.resolve(path)))
-            throw new AgentException(
-                    ErrorCode.FILE_REFUSED,
+            throw ErrorCode.FILE_REFUSED.exception(
                     source + " contains an archive, whose objects are no files and may be private",
                     "name one version, as s3://BUCKET/PREFIX/OWNER/NAME/versions/vN, or leave the archive out with --exclude");
         if (count >= Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_OBJECT)
-            throw new AgentException(
-                    ErrorCode.TREE_TOO_LARGE,
+            throw ErrorCode.TREE_TOO_LARGE.exception(
                     source + " has more than " + count + " objects, which need more memory",
                     "set FILESWARM_JAVA_OPTS=-Xmx1g for each million");
     }

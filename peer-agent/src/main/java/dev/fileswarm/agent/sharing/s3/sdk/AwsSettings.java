@@ -152,6 +152,6 @@ final class AwsSettings {
     }
 
     private static AgentException invalid(String problem, String advice) {
-        return new AgentException(ErrorCode.BAD_BUCKET_SETTING, problem, advice);
+        return ErrorCode.BAD_BUCKET_SETTING.exception(problem, advice);
     }
 }

@@ -54,7 +54,7 @@ record CredentialSource(String name, AwsCredentialsProvider provider) {
                 .filter(Boolean::parseBoolean)
                 .isEmpty())
             return new CredentialSource("the instance's role", InstanceProfileCredentialsProvider.create());
-        throw new AgentException(ErrorCode.BUCKET_CREDENTIALS, "no AWS credentials are configured", ADVICE);
+        throw ErrorCode.BUCKET_CREDENTIALS.exception("no AWS credentials are configured", ADVICE);
     }
 
     static AwsCredentialsProvider keys(String id, String secret, Optional<String> token) {
@@ -66,8 +66,7 @@ record CredentialSource(String name, AwsCredentialsProvider provider) {
 
     private static String required(AwsSettings settings, String name) throws AgentException {
         return settings.variable(name)
-                .orElseThrow(
-                        () -> new AgentException(ErrorCode.BUCKET_CREDENTIALS, name + " is not set", "set it too"));
+                .orElseThrow(() -> ErrorCode.BUCKET_CREDENTIALS.exception(name + " is not set", "set it too"));
     }
 
     String describe() {

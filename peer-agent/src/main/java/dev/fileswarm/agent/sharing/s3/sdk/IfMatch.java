@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
 import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.s3.sdk.S3Errors.Action;
@@ -38,8 +39,7 @@ final class IfMatch {
                 if (!hasEtag(path, bare)) throw e;
             }
         }
-        throw new AgentException(
-                ErrorCode.BUCKET_UNSUPPORTED,
+        throw ErrorCode.BUCKET_UNSUPPORTED.exception(
                 "the store refuses If-Match with the current ETag of " + path,
                 "use a store that supports conditional requests");
     }
@@ -66,7 +66,7 @@ final class IfMatch {
     /** The store has answered 412. */
     static final class FailedConditionException extends AgentException {
         FailedConditionException(String message) {
-            super(ErrorCode.OBJECT_CHANGED, message, "try again");
+            super(ErrorCode.OBJECT_CHANGED, message, Advice.of("try again"));
         }
     }
 }

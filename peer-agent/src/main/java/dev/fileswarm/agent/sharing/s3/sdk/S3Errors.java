@@ -45,11 +45,11 @@ record S3Errors(String endpoint, CredentialSource credentials, Redactor redactor
         String start = "cannot get credentials from " + credentials.name();
         ErrorCode code = ErrorCode.BUCKET_CREDENTIALS;
         if (failure instanceof CredentialException own)
-            return new AgentException(code, start + ": " + own.getMessage(), own.advice());
+            return code.exception(start + ": " + own.getMessage(), own.advice());
         return Refusal.of(failure)
-                .map(refusal -> new AgentException(code, start + " (" + reason(refusal) + ")", ASK))
+                .map(refusal -> code.exception(start + " (" + reason(refusal) + ")", ASK))
                 .or(() -> ConnectionException.behind(failure).map(broken -> ofConnection(broken, code, start + ": ")))
-                .orElseGet(() -> new AgentException(code, start, "check that source, or " + CredentialSource.ADVICE));
+                .orElseGet(() -> code.exception(start, "check that source, or " + CredentialSource.ADVICE));
     }
 
     AgentException of(Exception failure, Action action, BucketPath path) {
@@ -66,24 +66,19 @@ record S3Errors(String endpoint, CredentialSource credentials, Redactor redactor
         if (failure instanceof ApiCallTimeoutException
                 || failure instanceof IOException
                 || failure.getCause() instanceof IOException)
-            return new AgentException(
-                    ErrorCode.BUCKET_UNAVAILABLE,
-                    start + redactor.clean(String.valueOf(failure.getMessage())),
-                    "try again");
-        return new AgentException(
-                ErrorCode.BUCKET_UNSUPPORTED,
+            return ErrorCode.BUCKET_UNAVAILABLE.exception(
+                    start + redactor.clean(String.valueOf(failure.getMessage())), "try again");
+        return ErrorCode.BUCKET_UNSUPPORTED.exception(
                 start + "the exchange with " + endpoint + " is not valid S3",
                 "check AWS_ENDPOINT_URL, AWS_REGION and the credentials");
     }
 
     private AgentException ofConnection(ConnectionException broken, ErrorCode code, String start) {
         return broken.isUntrusted()
-                ? new AgentException(
-                        code,
+                ? code.exception(
                         start + "the certificate of " + broken.route() + " is not trusted",
                         "set AWS_CA_BUNDLE to its authority's PEM file")
-                : new AgentException(
-                        code,
+                : code.exception(
                         start + redactor.clean(String.valueOf(broken.getMessage())),
                         "check AWS_ENDPOINT_URL, the proxy variables and the network");
     }
@@ -93,34 +88,27 @@ record S3Errors(String endpoint, CredentialSource credentials, Redactor redactor
         int status = refusal.status();
         String reason = reason(refusal);
         if (BAD_CREDENTIALS.contains(code))
-            return new AgentException(
-                    ErrorCode.BUCKET_CREDENTIALS,
+            return ErrorCode.BUCKET_CREDENTIALS.exception(
                     start + endpoint + " rejects the credentials from " + credentials.name() + " (" + reason + ")",
                     "correct or renew them");
         if (refusal.isAboutRegion())
-            return new AgentException(
-                    ErrorCode.BAD_BUCKET_SETTING,
+            return ErrorCode.BAD_BUCKET_SETTING.exception(
                     start + "the bucket is in another region (" + reason + ")",
                     "set AWS_REGION to " + refusal.region().orElse("its region")
                             + ", and any AWS_ENDPOINT_URL to an endpoint there");
         if (code.equals("NoSuchBucket"))
-            return new AgentException(
-                    ErrorCode.BUCKET_NOT_FOUND,
+            return ErrorCode.BUCKET_NOT_FOUND.exception(
                     start + endpoint + " has no such bucket",
                     "check its name and AWS_ENDPOINT_URL; for a new archive, create it");
         if (code.equals("NoSuchKey"))
-            return new AgentException(ErrorCode.OBJECT_NOT_FOUND, start + "the object is missing", "restore it");
+            return ErrorCode.OBJECT_NOT_FOUND.exception(start + "the object is missing", "restore it");
         if (status == 412) return new IfMatch.FailedConditionException(start + "the object has changed");
-        if (status == 416)
-            return new AgentException(ErrorCode.OBJECT_CHANGED, start + "the object has changed", "try again");
+        if (status == 416) return ErrorCode.OBJECT_CHANGED.exception(start + "the object has changed", "try again");
         if (code.equals("RequestTimeTooSkewed"))
-            return new AgentException(
-                    ErrorCode.BUCKET_UNAVAILABLE,
-                    start + "the clocks of this machine and the store differ",
-                    "correct the one that is wrong");
+            return ErrorCode.BUCKET_UNAVAILABLE.exception(
+                    start + "the clocks of this machine and the store differ", "correct the one that is wrong");
         if (refusal.isTemporary())
-            return new AgentException(
-                    ErrorCode.BUCKET_UNAVAILABLE,
+            return ErrorCode.BUCKET_UNAVAILABLE.exception(
                     start
                             + endpoint
                             + (refusal.exception().isThrottlingException()
@@ -133,8 +121,7 @@ record S3Errors(String endpoint, CredentialSource credentials, Redactor redactor
             default -> ErrorCode.BUCKET_UNSUPPORTED;
         };
         if (code.equals("AccessDenied")) return ofDenial(refusal, action, start);
-        return new AgentException(
-                kind,
+        return kind.exception(
                 start + endpoint + " answers " + reason,
                 refusal.hasCode()
                         ? ASK
@@ -144,12 +131,10 @@ record S3Errors(String endpoint, CredentialSource credentials, Redactor redactor
     private AgentException ofDenial(Refusal refusal, Action action, String start) {
         String reason = " (" + reason(refusal) + ")";
         if (credentials.equals(CredentialSource.NONE))
-            return new AgentException(
-                    ErrorCode.BUCKET_DENIED,
+            return ErrorCode.BUCKET_DENIED.exception(
                     start + "access is denied without credentials" + reason,
                     "use credentials instead of --no-sign-request or " + AwsVariables.NO_SIGN_REQUEST);
-        return new AgentException(
-                ErrorCode.BUCKET_DENIED,
+        return ErrorCode.BUCKET_DENIED.exception(
                 start + "access is denied to the credentials from " + credentials.name() + reason,
                 adviceOnDenial(redactor.clean(refusal.message()), action));
     }

@@ -185,8 +185,7 @@ public final class SdkObjectStore implements ObjectStore {
                 ? start == 0 && Objects.equals(in.response().contentLength(), end)
                 : sent.startsWith("bytes " + range + "/")) return in;
         in.close();
-        throw new AgentException(
-                ErrorCode.OBJECT_CHANGED, "the store does not send bytes " + range + " of " + path, "try again");
+        throw ErrorCode.OBJECT_CHANGED.exception("the store does not send bytes " + range + " of " + path, "try again");
     }
 
     private ResponseInputStream<GetObjectResponse> get(BucketPath path, String range, @Nullable String ifMatch)

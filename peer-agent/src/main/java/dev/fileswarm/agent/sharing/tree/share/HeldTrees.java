@@ -102,8 +102,7 @@ public final class HeldTrees {
             if (copy.artifact().equals(artifact)) continue;
             for (Path base : bases) {
                 if (!overlap(base, Path.of(copy.path()))) continue;
-                throw new AgentException(
-                        ErrorCode.FILE_REFUSED,
+                throw ErrorCode.FILE_REFUSED.exception(
                         base + " has files of the private " + copy.reference()
                                 + ", which this download could pass on to machines that are not its readers",
                         "use another path, or delete those files first");

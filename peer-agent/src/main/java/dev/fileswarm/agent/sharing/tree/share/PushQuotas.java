@@ -3,10 +3,10 @@ package dev.fileswarm.agent.sharing.tree.share;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.QuotaAdvice;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.machine.Quota;
 import dev.fileswarm.agent.tracker.presence.Announcer;
 import java.util.ArrayList;
@@ -46,9 +46,7 @@ public final class PushQuotas {
     private Quota requireRoom(Quota holdings, long added) throws AgentException {
         long held = announcer.countHeld();
         if (added == 0 || held + added <= holdings.limit()) return holdings.withUsed(held + added);
-        throw new AgentException(
-                AgentException.Kind.FAILED,
-                ProblemCode.TOO_MANY,
+        throw ErrorCode.TOO_MANY.exception(
                 "nothing was pushed, because " + holdings.withUsed(held).describe() + ", and the version needs " + added
                         + " more",
                 advice(holdings));

@@ -236,8 +236,7 @@ public final class SharedTrees implements AutoCloseable {
         for (SharedTree tree : served) {
             TreeCopy copy = tree.copy();
             if (words.stream().noneMatch(copy::isNamedBy)) continue;
-            throw new AgentException(
-                    ErrorCode.BAD_REFERENCE,
+            throw ErrorCode.BAD_REFERENCE.exception(
                     copy.reference() + " is served from a snapshot, which withdrawing deletes",
                     "to confirm, name it as " + copy.reference() + ", or all its versions as " + copy.artifact());
         }

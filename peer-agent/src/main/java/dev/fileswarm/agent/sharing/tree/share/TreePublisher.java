@@ -204,14 +204,12 @@ public final class TreePublisher {
 
     private static Path resolveSource(Path path) throws AgentException, IOException {
         if (!Files.exists(path)) {
-            throw new AgentException(ErrorCode.FILE_NOT_FOUND, "no such file or folder: " + path, "check the path");
+            throw ErrorCode.FILE_NOT_FOUND.exception("no such file or folder: " + path, "check the path");
         }
         Path source = path.toRealPath();
         if (OwnFiles.hold(source)) {
-            throw new AgentException(
-                    ErrorCode.FILE_REFUSED,
-                    source + " belongs to Fileswarm itself and may hold keys",
-                    "name another file or folder");
+            throw ErrorCode.FILE_REFUSED.exception(
+                    source + " belongs to Fileswarm itself and may hold keys", "name another file or folder");
         }
         return source;
     }

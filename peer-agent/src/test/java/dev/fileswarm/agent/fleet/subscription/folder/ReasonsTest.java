@@ -3,13 +3,12 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 class ReasonsTest {
     private static Advice reason(Advice advice) {
-        return Reasons.of(new AgentException(ErrorCode.DISK_FAILED, "it failed", advice));
+        return Reasons.of(ErrorCode.DISK_FAILED.exception("it failed", advice));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.service.download.FetchRequest;
-import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
 import java.nio.file.Path;
@@ -16,8 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JobTest {
     private static final FetchRequest REQUEST =
             FetchRequest.whole(TestContent.standard(5).id(), Path.of("/data"), "film.mkv");
-    private static final JobOutcome DISK_FAILURE =
-            JobOutcome.Failed.of(new AgentException(ErrorCode.READ_ONLY, "read-only", ""));
+    private static final JobOutcome DISK_FAILURE = JobOutcome.Failed.of(ErrorCode.READ_ONLY.exception("read-only", ""));
 
     private final Job job = Job.start(REQUEST, Job.Origin.BACKGROUND, null);
 
