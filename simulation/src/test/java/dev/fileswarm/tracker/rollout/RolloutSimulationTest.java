@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Seeded rollouts, in which the agent's state machine runs against the tracker's. {@code -Drollout.seeds} sets their number. */
 class RolloutSimulationTest {
-    private static final int SEEDS = Integer.getInteger("rollout.seeds", 150);
+    private static final int SEEDS =
+            Integer.getInteger("rollout.seeds", Boolean.getBoolean("fileswarm.test.long") ? 3_000 : 150);
 
     @Test
     void no_rollout_exceeds_its_batch_or_passes_a_failure_and_each_ends_once_the_fleet_is_well() {
