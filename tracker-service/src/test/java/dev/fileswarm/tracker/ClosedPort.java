@@ -1,15 +1,20 @@
 package dev.fileswarm.tracker;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** A loopback port that refuses connections. It stays bound, so that no other test's server can take it. */
+/**
+ * A loopback port that refuses connections. It stays bound, so that the kernel gives it to no other test. A server that is told its
+ * number can still listen on it with {@code SO_REUSEADDR}, also after a restart.
+ */
 public final class ClosedPort implements AutoCloseable {
     private final Socket holder = new Socket();
 
     public ClosedPort() throws IOException {
+        holder.setReuseAddress(true);
         holder.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
     }
 
@@ -18,7 +23,11 @@ public final class ClosedPort implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        holder.close();
+    public void close() {
+        try {
+            holder.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

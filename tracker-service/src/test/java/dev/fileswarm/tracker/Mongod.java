@@ -4,7 +4,6 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,18 +13,15 @@ import org.bson.Document;
 
 /** One MongoDB server of a test's own, for settings that the shared server lacks. Needs {@link ReplicaSet#VARIABLE}. */
 public final class Mongod implements AutoCloseable {
-    private final int port;
+    private final ClosedPort port = new ClosedPort();
     private final Process process;
 
     /** Returns once the server accepts connections. */
     public Mongod(Path folder, String... options) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
         List<String> command = new ArrayList<>(List.of(
                 System.getenv(ReplicaSet.VARIABLE),
                 "--bind_ip=127.0.0.1",
-                "--port=" + port,
+                "--port=" + port.number(),
                 "--nounixsocket",
                 "--dbpath=" + Files.createDirectories(folder.resolve("data")),
                 "--wiredTigerCacheSizeGB=0.25"));
@@ -40,7 +36,7 @@ public final class Mongod implements AutoCloseable {
     }
 
     public String host() {
-        return "127.0.0.1:" + port;
+        return "127.0.0.1:" + port.number();
     }
 
     /** Runs a command on the admin database, without logging in. */
@@ -51,7 +47,7 @@ public final class Mongod implements AutoCloseable {
     }
 
     private boolean isListening() {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port.number())) {
             return socket.isConnected();
         } catch (IOException e) {
             return false;
@@ -61,5 +57,6 @@ public final class Mongod implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
+        port.close();
     }
 }

@@ -4,8 +4,6 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,15 +86,12 @@ public final class ReplicaSet implements AutoCloseable {
     /** One server, which keeps its port and its data when it is started again. */
     public static final class Member {
         private final Path data;
-        private final int port;
+        private final ClosedPort port = new ClosedPort();
         private final MongoClient client;
         private Process process;
 
         private Member(Path data) throws IOException {
             this.data = data;
-            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                this.port = free.getLocalPort();
-            }
             this.client = MongoClients.create("mongodb://" + host() + "/?directConnection=true&timeoutMS=60000");
         }
 
@@ -106,7 +101,7 @@ public final class ReplicaSet implements AutoCloseable {
                             System.getenv(VARIABLE),
                             "--replSet=" + NAME,
                             "--bind_ip=127.0.0.1",
-                            "--port=" + port,
+                            "--port=" + port.number(),
                             "--nounixsocket",
                             "--dbpath=" + data,
                             "--wiredTigerCacheSizeGB=0.25")
@@ -163,12 +158,13 @@ public final class ReplicaSet implements AutoCloseable {
         }
 
         private String host() {
-            return "127.0.0.1:" + port;
+            return "127.0.0.1:" + port.number();
         }
 
         private void close() {
             client.close();
             if (process != null) kill();
+            port.close();
         }
     }
 }

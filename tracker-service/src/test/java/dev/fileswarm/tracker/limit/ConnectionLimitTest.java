@@ -77,16 +77,22 @@ class ConnectionLimitTest {
         assertThat(answered("127.0.0.3", 2 * MOST)).isEqualTo(MOST);
     }
 
-    /** Whom the system cannot let wait is heard only when he tries again, a second later. */
+    /** The first connection keeps the only place, so the backlog never drains. A caller that does not fit in it never connects. */
     @Test
     void hundreds_who_come_at_once_wait_without_having_to_come_again() throws IOException {
-        tracker = TestTracker.start(Map.of("server.tomcat.max-connections", 1));
+        tracker = TestTracker.start(Map.of(
+                "server.tomcat.max-connections",
+                1,
+                "server.tomcat.connection-timeout",
+                "1h",
+                "fileswarm.limits.head-time",
+                "1h"));
         InetSocketAddress address =
                 new InetSocketAddress(tracker.url().getHost(), tracker.url().getPort());
         for (int i = 0; i < 500; i++) {
             Socket socket = new Socket();
             open.add(socket);
-            socket.connect(address, 900);
+            socket.connect(address, 30_000);
         }
     }
 }

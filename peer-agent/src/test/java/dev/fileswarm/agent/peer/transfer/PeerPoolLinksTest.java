@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.peer.session.SessionTimes;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
+import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import dev.fileswarm.agent.peer.transport.tcp.RawTls;
 import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
 import dev.fileswarm.agent.peer.wire.CloseReason;
@@ -157,8 +158,9 @@ class PeerPoolLinksTest {
     @Test
     void whenNoAddressAnswersEachIsNamed() throws Exception {
         try (TestPeer alice = new TestPeer(cluster, "alice", folder);
-                TestPeer other = new TestPeer(cluster, "other", folder)) {
-            PeerAddress closed = closedAddress();
+                TestPeer other = new TestPeer(cluster, "other", folder);
+                ClosedPort port = new ClosedPort()) {
+            PeerAddress closed = new PeerAddress("127.0.0.1", port.number(), 0);
             assertThatThrownBy(() -> alice.pool.connect(
                             new PeerName("bob"),
                             PeerIdentity.generate().key(),
@@ -322,12 +324,6 @@ class PeerPoolLinksTest {
         for (Frame frame = raw.next(); !frame.equals(new Pong(1)); ) frame = raw.next();
         Await.until(() -> peer.pool.find(new PeerName(name)).isPresent());
         return raw;
-    }
-
-    private static PeerAddress closedAddress() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new PeerAddress("127.0.0.1", socket.getLocalPort(), 0);
-        }
     }
 
     private static PoolSettings settings(int maxLinks, Duration idle) {

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.peer.transfer.Await;
-import dev.fileswarm.agent.peer.transport.tcp.FreePort;
 import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -68,16 +68,20 @@ class UnreachablePeerTest {
     @Test
     void a_listing_left_by_a_crash_is_not_a_copy_even_if_it_leads_to_the_new_agent() throws IOException {
         CommandLineRunner anna = homes.registered("anna");
-        int port = FreePort.find(null, 0, 0).orElseThrow();
-        configure(anna, "port-range = " + port);
-        tracker.peer("anna").tcpPort = port;
-        tracker.peer("anna").extraAddresses = List.of("localhost");
-        homes.start(anna, "anna");
+        try (Socket reserved = new Socket()) {
+            reserved.setReuseAddress(true); // lets the agent listen on the port
+            reserved.bind(null);
+            int port = reserved.getLocalPort();
+            configure(anna, "port-range = " + port);
+            tracker.peer("anna").tcpPort = port;
+            tracker.peer("anna").extraAddresses = List.of("localhost");
+            homes.start(anna, "anna");
 
-        var offer = anna.run("offer", file().toString());
+            var offer = anna.run("offer", file().toString());
 
-        assertThat(offer.status()).isZero();
-        assertThat(offer.err()).doesNotContain("another agent");
+            assertThat(offer.status()).isZero();
+            assertThat(offer.err()).doesNotContain("another agent");
+        }
     }
 
     @Test
