@@ -2,6 +2,7 @@ package dev.fileswarm.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.tracker.backup.BackupFolder;
@@ -98,7 +99,7 @@ class FullBackupVolumeTest extends BackupFixture {
 
         try (BackupSchedule schedule = schedule("old")) {
             schedule.start(Clock.fixed(now, ZoneOffset.UTC), metrics);
-            Await.until("there is a new backup", () -> Files.exists(backupOf(3)));
+            await("there is a new backup").until(() -> Files.exists(backupOf(3)));
             assertThat(metrics.get("fileswarm.backup.full.timestamp").gauge().value())
                     .isEqualTo((double) now.getEpochSecond());
         }

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,9 +43,9 @@ class LostMajorityOnGivenStoreTest {
                         .hasMessageContaining("majority");
 
                 secondary.thaw();
-                Await.until(
-                        "the tracker is ready", () -> management.get(READINESS).status() == 200);
-                Await.until("the store is writable", () -> scrape(management).contains("fileswarm_store_writable 1.0"));
+                await("the tracker is ready")
+                        .until(() -> management.get(READINESS).status() == 200);
+                await("the store is writable").until(() -> scrape(management).contains("fileswarm_store_writable 1.0"));
                 TestPeer.registered(tracker.api(), "ben");
             }
         }

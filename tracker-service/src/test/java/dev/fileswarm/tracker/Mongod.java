@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker;
 
+import static org.awaitility.Awaitility.await;
+
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import java.io.IOException;
@@ -31,7 +33,7 @@ public final class Mongod implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        Await.until("mongod listens or exits", () -> !process.isAlive() || isListening());
+        await("mongod listens or exits").until(() -> !process.isAlive() || isListening());
         if (!process.isAlive()) throw new IOException("mongod exited: " + Files.readString(log));
     }
 

@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker;
 
+import static org.awaitility.Awaitility.await;
+
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
@@ -48,7 +50,7 @@ public final class ReplicaSet implements AutoCloseable {
                         .append("arbiterOnly", i >= dataMembers))
                 .toList();
         members.getFirst().run(new Document("replSetInitiate", new Document("_id", NAME).append("members", hosts)));
-        Await.until("the first member is elected", members.getFirst()::stepUp);
+        await("the first member is elected").until(members.getFirst()::stepUp);
         awaitWhole();
     }
 
@@ -59,14 +61,14 @@ public final class ReplicaSet implements AutoCloseable {
     }
 
     public void awaitWhole() {
-        Await.until(
-                "one member takes writes and the others follow it",
-                () -> thatSay("isWritablePrimary").size() == 1 && secondaries().size() == dataMembers - 1);
+        await("one member takes writes and the others follow it")
+                .until(() -> thatSay("isWritablePrimary").size() == 1
+                        && secondaries().size() == dataMembers - 1);
     }
 
     public Member primary() {
         List<Member> primaries = new ArrayList<>();
-        Await.until("a member takes writes", () -> primaries.addAll(thatSay("isWritablePrimary")));
+        await("a member takes writes").until(() -> primaries.addAll(thatSay("isWritablePrimary")));
         return primaries.getFirst();
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,7 +22,7 @@ class ScheduledBackupsTest {
         }
         long start = Instant.now().getEpochSecond();
         try (InProcessTracker tracker = InProcessTracker.start(volumes.resolve("lost"), scheduled)) {
-            Await.until("there is a backup", () -> gauge(tracker, "fileswarm_backup_timestamp_seconds") >= start);
+            await("there is a backup").until(() -> gauge(tracker, "fileswarm_backup_timestamp_seconds") >= start);
             assertThat(gauge(tracker, "fileswarm_backup_interval_seconds")).isEqualTo(3600);
         }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -16,7 +17,7 @@ class SlowStartTest {
     @Test
     void a_start_that_takes_long_is_told_while_it_lasts() {
         try (SlowStart _ = new SlowStart(Duration.ofMillis(1), () -> true, err)) {
-            Await.until("it is told", () -> said.toString().equals(TOLD));
+            await("it is told").until(() -> said.toString().equals(TOLD));
         }
     }
 

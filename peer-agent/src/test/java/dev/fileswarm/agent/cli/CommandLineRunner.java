@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.cli.home.Home;
@@ -7,7 +8,6 @@ import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
@@ -87,7 +87,7 @@ public final class CommandLineRunner {
     public void endAgents() {
         run("stop");
         agents().forEach(ProcessHandle::destroyForcibly); // where one was about to run
-        Await.until(() -> agents().findAny().isEmpty());
+        await().until(() -> agents().findAny().isEmpty());
     }
 
     /** All of it, where the JDK reads the first page only; empty where the process has ended. */

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.cli;
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -239,7 +239,7 @@ class FolderCommandsTest {
     void a_background_download_is_named_by_its_reference() {
         succeed(anna, "push", source.toString());
         succeed(ben, "get", "anna/" + name, "--into", into.toString(), "-o", "other", "-b");
-        Await.until(() -> Files.exists(into.resolve("other")));
+        await().until(() -> Files.exists(into.resolve("other")));
 
         succeed(ben, "why", "anna/" + name);
         succeed(ben, "cancel", "anna/" + name + ":v1");

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -102,7 +102,7 @@ class GatewayCommandsTest {
     void startsTheGatewayInARunningAgentAndKeepsItsOptions() throws Exception {
         Thread agent = Thread.ofVirtual().start(() -> anna.run("peer"));
         try (HttpClient http = HttpClient.newHttpClient()) {
-            Await.until(() -> Files.exists(anna.home().resolve("agent.json")));
+            await().until(() -> Files.exists(anna.home().resolve("agent.json")));
             assertThat(anna.run("gateway", "--port", Integer.toString(tracker.port()))
                             .err())
                     .contains("cannot listen");
@@ -139,7 +139,7 @@ class GatewayCommandsTest {
         Thread agent = Thread.ofVirtual().start(() -> anna.run("peer"));
         List<String> screen;
         try {
-            Await.until(() -> Files.exists(anna.home().resolve("agent.json")));
+            await().until(() -> Files.exists(anna.home().resolve("agent.json")));
             anna.run(
                     "offer",
                     Files.writeString(folder.resolve("my talk.mp4"), "talk").toString());

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.gateway.hub.StandInHub;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import java.io.IOException;
@@ -69,7 +69,7 @@ class JsonPageTest {
             check(anna, "help", "tracker");
             check(anna, "setdir", folder.toString());
             Thread peer = Thread.ofVirtual().start(() -> check(anna, "gateway", "--port", "0"));
-            Await.until(() -> Files.exists(folder.resolve("anna").resolve("agent.json")));
+            await().until(() -> Files.exists(folder.resolve("anna").resolve("agent.json")));
             check(anna, "status");
             check(anna, "page", "--no-browser");
             check(anna, "limit", "--up", "50MB/s", "--down", "off");
@@ -116,7 +116,7 @@ class JsonPageTest {
                     "--wait");
             Thread consumer = Thread.ofVirtual()
                     .start(() -> check(ben, "attach", folder + "/srv", "--link", folder + "/pod/current"));
-            Await.until(() -> Files.exists(folder.resolve("pod/current")));
+            await().until(() -> Files.exists(folder.resolve("pod/current")));
             consumer.interrupt();
             consumer.join();
             check(anna, "subscriptions");
@@ -142,7 +142,7 @@ class JsonPageTest {
             check(ben, "downloads");
             check(ben, "why", "a.bin");
             Thread other = Thread.ofVirtual().start(() -> check(ben, "peer", "ben"));
-            Await.until(() -> Files.exists(folder.resolve("ben").resolve("agent.json")));
+            await().until(() -> Files.exists(folder.resolve("ben").resolve("agent.json")));
             check(ben, "limit", "--down", "16KiB/s");
             check(ben, "resume", "a.bin");
             check(ben, "pause", "a.bin");

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -95,7 +95,7 @@ class StartingTrackerTest {
     }
 
     private static void awaitText(ByteArrayOutputStream said, String text, Thread agent) {
-        Await.until(() -> !agent.isAlive() || said.toString(UTF_8).contains(text));
+        await().until(() -> !agent.isAlive() || said.toString(UTF_8).contains(text));
         assertThat(said.toString(UTF_8)).contains(text);
     }
 }

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +97,7 @@ class SubscribeCommandsTest {
                 ben.surroundings(new ByteArrayOutputStream(), err),
                 List.of("subscribe", reference, "--into=srv", "--foreground")));
         try {
-            Await.until(() -> isDone.test(err.toString(StandardCharsets.UTF_8)));
+            await().until(() -> isDone.test(err.toString(StandardCharsets.UTF_8)));
         } finally {
             ben.run("stop");
             agent.join();
@@ -181,7 +181,7 @@ class SubscribeCommandsTest {
 
         homes.start(ben, "ben");
 
-        Await.until(() -> ben.run("subscriptions", "--json").out().contains("\"state\":\"live\""));
+        await().until(() -> ben.run("subscriptions", "--json").out().contains("\"state\":\"live\""));
         assertThat(folder.resolve("ben/ran")).exists();
         assertThat(ben.run("subscriptions", "--json").out())
                 .contains("\"keep\":3,\"maxSize\":1073741824", "\"configured\":true");
@@ -217,7 +217,7 @@ class SubscribeCommandsTest {
         homes.tracker().assignments.release("anna/app");
 
         Path left = into.resolve("versions/v1");
-        Await.until(() -> ben.run("subscriptions").err().contains("kept " + left + " (4 B"));
+        await().until(() -> ben.run("subscriptions").err().contains("kept " + left + " (4 B"));
         assertThat(ben.run("subscriptions", "--json").out())
                 .contains("\"leftovers\":[{\"folder\":\"" + left + "\",\"bytes\":4,\"inUse\":false");
         assertThat(ben.run("doctor").out())

@@ -3,8 +3,8 @@ package dev.fileswarm.agent.compatibility;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.read;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -129,7 +129,7 @@ class ReleasedArtifactsTest {
     @Test
     void subscriptions_keep_their_options_and_state_without_running_a_hook() throws InterruptedException {
         cluster.startAgent("finn");
-        Await.until(() -> !cluster.tracker().assignments.lastReport().isEmpty());
+        await().until(() -> !cluster.tracker().assignments.lastReport().isEmpty());
         List<JsonNode> subscriptions = cluster.awaitSubscriptions("finn");
 
         assertThat(fields(
@@ -168,7 +168,7 @@ class ReleasedArtifactsTest {
     @Test
     void the_gateway_answers_from_its_cache_while_no_holder_is_online() throws Exception {
         cluster.startAgent("dora"); // lists its offers
-        Await.until(() -> cluster.tracker().offersOf("dora").contains("poster.txt"));
+        await().until(() -> cluster.tracker().offersOf("dora").contains("poster.txt"));
         cluster.stopAgent("dora");
         URI gateway = cluster.startGateway("gus");
 

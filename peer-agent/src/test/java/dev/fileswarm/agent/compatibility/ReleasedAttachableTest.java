@@ -2,8 +2,8 @@ package dev.fileswarm.agent.compatibility;
 
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +45,7 @@ class ReleasedAttachableTest {
         Path link = folder.resolve("milo/pod/current");
         Files.delete(link);
 
-        whileAttached(() -> Await.until(() -> Files.exists(link)));
+        whileAttached(() -> await().until(() -> Files.exists(link)));
 
         assertThat(link.resolve("config")).hasContent("ranker 2");
     }
@@ -69,7 +69,7 @@ class ReleasedAttachableTest {
         Files.createSymbolicLink(pod.resolve("current"), folder.resolve("milo/srv/versions/v1"));
         startAgent();
 
-        whileAttached(() -> Await.until(() -> Files.exists(pod.resolve("reloaded-v2"))));
+        whileAttached(() -> await().until(() -> Files.exists(pod.resolve("reloaded-v2"))));
 
         assertThat(folder.resolve("milo/srv/hook-runs")).hasContent("v1\nv2");
     }

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -157,7 +157,7 @@ final class ReleasedCluster {
     /** Runs a command that is the peer's agent, and returns once it is signed in. */
     void startAgent(String peer, String... command) {
         agents.put(peer, Thread.startVirtualThread(() -> commandLine(peer).run(command)));
-        Await.until(() -> commandLine(peer).run("status", "--json").out().contains("\"trackerState\":\"connected\""));
+        await().until(() -> commandLine(peer).run("status", "--json").out().contains("\"trackerState\":\"connected\""));
     }
 
     /** Starts the peer's agent with a gateway, and returns a URL of that gateway. */
@@ -166,7 +166,7 @@ final class ReleasedCluster {
                 peer,
                 Stream.concat(Stream.of("gateway", "--port", "0"), Stream.of(options))
                         .toArray(String[]::new));
-        Await.until(() -> commandLine(peer).run("link", "dora/app:v2").status() == 0);
+        await().until(() -> commandLine(peer).run("link", "dora/app:v2").status() == 0);
         return URI.create(join(run(peer, "link", "dora/app:v2").getLast(), "url"));
     }
 
@@ -188,12 +188,12 @@ final class ReleasedCluster {
     }
 
     void awaitDownloads(String peer) {
-        Await.until(() -> !fields(run(peer, "downloads"), "download", "state").contains("running"));
+        await().until(() -> !fields(run(peer, "downloads"), "download", "state").contains("running"));
     }
 
     /** Returns the lines of {@code subscriptions} once each has reached its assigned version or has failed. */
     List<JsonNode> awaitSubscriptions(String peer) {
-        Await.until(() -> fields(run(peer, "subscriptions"), "subscription", "state", "wantedVersion").stream()
+        await().until(() -> fields(run(peer, "subscriptions"), "subscription", "state", "wantedVersion").stream()
                 .allMatch(row -> row.matches("(live|archived|failed) \\d+")));
         return run(peer, "subscriptions");
     }

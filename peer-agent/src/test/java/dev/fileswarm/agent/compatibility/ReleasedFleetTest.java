@@ -4,9 +4,9 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.read;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.sharing.artifact.WriterKey;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -79,7 +79,7 @@ class ReleasedFleetTest {
         String body = join(release.response("/api/v1/artifacts/hana/secret/versions/1"), "body");
         for (String holder : List.of("hana", "ivan", "jill")) {
             cluster.startAgent(holder);
-            Await.until(() -> cluster.tracker().peer(holder).holdings.containsKey(body));
+            await().until(() -> cluster.tracker().peer(holder).holdings.containsKey(body));
         }
 
         CommandLineRunner.Ran ran =
@@ -108,8 +108,8 @@ class ReleasedFleetTest {
         JsonNode assignments = release.responseTo("jill", "/api/v1/assignments");
         cluster.assign(assignments);
         cluster.startAgent("jill");
-        Await.until(
-                () -> "staged".equals(cluster.tracker().assignments.lastReport().get("state")));
+        await().until(() ->
+                "staged".equals(cluster.tracker().assignments.lastReport().get("state")));
         cluster.stopAgent("jill");
         assertThat(service.resolve("current/config")).hasContent("service 1");
 

@@ -2,8 +2,8 @@ package dev.fileswarm.agent.compatibility;
 
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +124,7 @@ class ReleasedFoldersTest {
 
         cluster.startAgent("zoe");
 
-        Await.until(() -> fields(cluster.run("zoe", "subscriptions"), "subscription", "state", "liveVersion")
+        await().until(() -> fields(cluster.run("zoe", "subscriptions"), "subscription", "state", "liveVersion")
                 .contains("live 2"));
         assertThat(folder.resolve("zoe/srv/startup-checks")).content().endsWith("v2\n");
     }

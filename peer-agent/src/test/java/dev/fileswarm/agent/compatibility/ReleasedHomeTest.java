@@ -3,8 +3,8 @@ package dev.fileswarm.agent.compatibility;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ class ReleasedHomeTest {
     void offers_are_listed_again_and_served() {
         cluster.startAgent("ann");
         cluster.startAgent("bob");
-        Await.until(() ->
+        await().until(() ->
                 !tracker.offersOf("ann").isEmpty() && tracker.offersOf("bob").size() == 5);
 
         List<String> released = new ArrayList<>();
@@ -99,10 +99,10 @@ class ReleasedHomeTest {
     @Test
     void unfinished_downloads_resume_and_fetch_only_the_missing_chunks() {
         cluster.startAgent("bob");
-        Await.until(() -> tracker.offersOf("bob").size() == 5);
+        await().until(() -> tracker.offersOf("bob").size() == 5);
         cluster.startAgent("ann"); // goes on with running.bin by itself
         cluster.run("ann", "resume", "failed.bin", "partial.bin", "paused.bin");
-        Await.until(() -> {
+        await().until(() -> {
             var states = fields(cluster.run("ann", "downloads"), "download", "state");
             // failed.bin still gives up after a second, in which a busy machine may not reach bob.
             if (states.contains("failed")) cluster.run("ann", "resume", "failed.bin");

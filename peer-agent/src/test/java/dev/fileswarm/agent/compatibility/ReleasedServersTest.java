@@ -2,8 +2,8 @@ package dev.fileswarm.agent.compatibility;
 
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -55,7 +55,7 @@ class ReleasedServersTest {
 
         cluster.startAgent("quin", "subscribe", "pia/engine", "--into", "srv", "--run", SERVER, "--check", CHECK);
 
-        Await.until(() -> rows("quin").contains("pia/engine live 2 healthy"));
+        await().until(() -> rows("quin").contains("pia/engine live 2 healthy"));
         cluster.stopAgent("quin");
         assertThat(folder.resolve("quin/srv/starts")).hasContent("v1\nv2\nv2");
         // A new verdict needs a switch, which is written here before it begins.
@@ -80,9 +80,9 @@ class ReleasedServersTest {
                         "--check",
                         CHECK + " -a -e seen"));
         try {
-            Await.until(() -> cluster.run("ravi", "subscriptions").toString().contains("supervisor was killed"));
+            await().until(() -> cluster.run("ravi", "subscriptions").toString().contains("supervisor was killed"));
             Files.createFile(folder.resolve("ravi/pod/seen"));
-            Await.until(() -> rows("ravi").contains("pia/engine live 2 healthy"));
+            await().until(() -> rows("ravi").contains("pia/engine live 2 healthy"));
         } finally {
             sidecar.interrupt();
             sidecar.join();
@@ -97,7 +97,7 @@ class ReleasedServersTest {
 
         cluster.startAgent("sam");
 
-        Await.until(() -> rows("sam").contains("pia/engine live 2 healthy"));
+        await().until(() -> rows("sam").contains("pia/engine live 2 healthy"));
         cluster.awaitSubscriptions("sam");
         assertThat(rows("sam")).contains("rita/journal:v1 live 1 unchecked");
         assertThat(folder.resolve("sam/srv/current/entry")).hasContent("journal 1");

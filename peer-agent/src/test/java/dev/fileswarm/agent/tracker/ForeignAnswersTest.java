@@ -2,8 +2,8 @@ package dev.fileswarm.agent.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
@@ -84,7 +84,7 @@ class ForeignAnswersTest {
             feed.listen(events::add);
             feed.wake();
 
-            Await.until(() -> events.stream().anyMatch(FeedEvent.Opened.class::isInstance));
+            await().until(() -> events.stream().anyMatch(FeedEvent.Opened.class::isInstance));
         }
     }
 

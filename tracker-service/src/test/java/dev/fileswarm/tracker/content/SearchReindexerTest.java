@@ -3,11 +3,11 @@ package dev.fileswarm.tracker.content;
 import static dev.fileswarm.tracker.Api.body;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
@@ -54,7 +54,7 @@ class SearchReindexerTest {
             before.stop();
 
             try (TestTracker after = before.another(Map.of())) {
-                Await.until("the last offer is reindexed", () -> count(after.api(), "offers", "销售") == 1);
+                await("the last offer is reindexed").until(() -> count(after.api(), "offers", "销售") == 1);
 
                 assertThat(count(after.api(), "offers", "creme")).isOne();
                 assertThat(count(after.api(), "artifacts", "modele")).isOne();

@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.event;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestSize;
@@ -83,9 +83,8 @@ class CrowdTest {
         ben.api().delete("/api/v1/sessions/current").is(204);
         for (EventClient client : clients) client.await("peer-offline", event -> "ben".equals(event.text("name")));
         clients.forEach(EventClient::close);
-        Await.until(
-                "the tracker noticing that they left",
-                () -> tracker.bean(MeterRegistry.class)
+        await("the tracker noticing that they left")
+                .until(() -> tracker.bean(MeterRegistry.class)
                                 .get("fileswarm.streams")
                                 .gauge()
                                 .value()
@@ -110,7 +109,7 @@ class CrowdTest {
     /** A store that is slow to answer on a busy machine is asked again, as a client would. */
     private EventClient stream(String token) {
         List<EventClient> opened = new ArrayList<>();
-        Await.until("a stream", () -> {
+        await("a stream").until(() -> {
             try {
                 return opened.add(EventClient.open(tracker.url(), token));
             } catch (AssertionError e) {
@@ -142,7 +141,7 @@ class CrowdTest {
                 offer(ben.api(), offered);
                 offered += 1_000;
                 int all = offered;
-                Await.until("the quick reader has " + all, () -> heard(quick) == all);
+                await("the quick reader has " + all).until(() -> heard(quick) == all);
             }
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(slow.getInputStream(), StandardCharsets.UTF_8));

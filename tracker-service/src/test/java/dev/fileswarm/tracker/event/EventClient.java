@@ -3,7 +3,6 @@ package dev.fileswarm.tracker.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 
 /** Reads a stream of events as a client would, and remembers what came. */
@@ -85,12 +85,12 @@ final class EventClient implements AutoCloseable {
     }
 
     Event await(String name, Predicate<Event> which) {
-        Await.until(name + " among " + events, () -> has(name, which));
+        Awaitility.await(name + " among " + events).until(() -> has(name, which));
         return all(name).stream().filter(which).findFirst().orElseThrow();
     }
 
     void awaitEnd(String reason) {
-        Await.until("the end of the stream", () -> ended);
+        Awaitility.await("the end of the stream").until(() -> ended);
         assertThat(events.getLast().name()).as("%s", events).isEqualTo("goodbye");
         assertThat(events.getLast().text("reason")).isEqualTo(reason);
     }

@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.event;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
@@ -143,9 +143,8 @@ class EventsTest {
                 .mapToObj(i -> body("content", TestContents.fresh(9), "name", "f" + i))
                 .toList();
         ben.api().post("/api/v1/offers", body("offers", thousand)).is(200);
-        Await.until(
-                "all offers",
-                () -> stream.all("offers").stream()
+        await("all offers")
+                .until(() -> stream.all("offers").stream()
                                 .flatMap(event -> event.data().path("added").valueStream())
                                 .filter(offer -> offer.path("owner").asString().equals(ben.name()))
                                 .count()

@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.event;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.ReplicaSet;
 import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.TestContents;
@@ -98,7 +98,7 @@ class FailoverOnGivenStoreTest {
             writeByCollection.forEach((collection, write) -> {
                 long before = primary.count(collection);
                 answers.add(threads.submit(write));
-                Await.until("the primary has one more of " + collection, () -> primary.count(collection) > before);
+                await("the primary has one more of " + collection).until(() -> primary.count(collection) > before);
                 answers.add(threads.submit(write));
             });
             String shown = ann.get("/api/v1/offers").is(200).response().body();

@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.event;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
@@ -117,7 +117,7 @@ class FeedTest {
     @Test
     void a_quiet_stream_shows_that_it_is_alive_and_keeps_its_cursor_good() {
         EventClient anns = open(here, ann, "?topics=introductions", null);
-        Await.until("heartbeats", anns::hasHeartbeats);
+        await("heartbeats").until(anns::hasHeartbeats);
         String before = anns.lastId();
         send(here, ben, ann, "not for this stream");
         anns.await("cursor", event -> !event.id().equals(before));
@@ -139,9 +139,8 @@ class FeedTest {
         for (int i = 0; i < 4; i++) {
             String name = peers.get(i).name();
             String wanted = i < 2 ? "peer-online" : "peer-offline";
-            Await.until(
-                    name + " " + wanted,
-                    () -> anns.events().stream()
+            await(name + " " + wanted)
+                    .until(() -> anns.events().stream()
                             .filter(one -> name.equals(one.text("name")))
                             .reduce((first, second) -> second)
                             .filter(last -> last.name().equals(wanted))

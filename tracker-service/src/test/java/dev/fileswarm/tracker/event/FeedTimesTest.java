@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.event;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import java.time.Duration;
@@ -92,7 +92,7 @@ class FeedTimesTest {
         Feed feed = tracker.bean(Feed.class);
         String before = feed.tracker();
         tracker.bean(FeedStore.class).removeWriter(before);
-        Await.until("another id", () -> !feed.tracker().equals(before));
+        await("another id").until(() -> !feed.tracker().equals(before));
         send(ben.api(), "after");
         anns.await("message", event -> "after".equals(event.text("text")));
     }

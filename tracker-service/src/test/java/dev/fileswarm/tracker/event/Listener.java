@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.event;
 
-import dev.fileswarm.tracker.Await;
+import static org.awaitility.Awaitility.await;
+
 import dev.fileswarm.tracker.TestPeer;
 import java.net.URI;
 import java.util.List;
@@ -31,7 +32,7 @@ final class Listener implements AutoCloseable {
     }
 
     void awaitMessages(List<String> texts) {
-        Await.until("all messages are heard of", () -> messages.containsAll(texts));
+        await("all messages are heard of").until(() -> messages.containsAll(texts));
     }
 
     /** The names that were said to have gone offline. */

@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.event;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.GivenStore;
 import dev.fileswarm.tracker.OnGivenStore;
 import dev.fileswarm.tracker.Relay;
@@ -104,9 +104,8 @@ class ManyTrackersOnGivenStoreTest {
             TestPeer.registered(one, "cid");
             bens.await("peer-online", event -> "cid".equals(event.text("name")));
             two.as(ann.token()).delete("/api/v1/sessions/current").is(204);
-            Await.until(
-                    "the token is refused elsewhere, too",
-                    () -> one.as(ann.token()).get("/api/v1/messages").status() == 401);
+            await("the token is refused elsewhere, too")
+                    .until(() -> one.as(ann.token()).get("/api/v1/messages").status() == 401);
             bens.await("peer-offline", event -> "ann".equals(event.text("name")));
         }
     }
@@ -147,7 +146,7 @@ class ManyTrackersOnGivenStoreTest {
         }
         toStore.mend();
         assertThat(told).isPositive();
-        Await.until("the store is back", () -> ann.get("/api/v1/messages").status() == 200);
+        await("the store is back").until(() -> ann.get("/api/v1/messages").status() == 200);
     }
 
     private RunningTracker tracker(String name) {

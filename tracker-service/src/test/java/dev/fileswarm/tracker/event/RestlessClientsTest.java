@@ -2,8 +2,8 @@ package dev.fileswarm.tracker.event;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestSize;
@@ -71,7 +71,7 @@ class RestlessClientsTest {
         Set<String> said = new TreeSet<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             clients.forEach(client -> threads.submit(client::listen));
-            Await.until("everybody listening", () -> clients.stream().allMatch(client -> client.openings.get() > 0));
+            await("everybody listening").until(() -> clients.stream().allMatch(client -> client.openings.get() > 0));
             for (int round = 0; round <= KILLS; round++) {
                 for (int i = 0; i < MESSAGES_A_ROUND; i++) {
                     String text = "round %d message %d".formatted(round, i);
@@ -87,7 +87,7 @@ class RestlessClientsTest {
                 killed.kill();
                 killed = tracker("killed");
             }
-            for (Restless client : clients) Await.until(client.missing(said), () -> client.heard.containsAll(said));
+            for (Restless client : clients) await(client.missing(said)).until(() -> client.heard.containsAll(said));
             isOver = true;
         }
         assertThat(clients).allSatisfy(client -> {
@@ -139,9 +139,8 @@ class RestlessClientsTest {
                     openings.incrementAndGet();
                     int enough = 1 + random.nextInt(20);
                     long endNanos = System.nanoTime() + 50_000_000L * (1 + random.nextInt(30));
-                    Await.until(
-                            "enough of it",
-                            () -> isOver
+                    await("enough of it")
+                            .until(() -> isOver
                                     || stream.hasEnded()
                                     || stream.events().size() > enough
                                     || System.nanoTime() > endNanos);

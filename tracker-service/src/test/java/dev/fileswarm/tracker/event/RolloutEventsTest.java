@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
@@ -67,7 +67,7 @@ class RolloutEventsTest {
             client.await("assignment", event -> event.text("maySwitch").equals("true"));
             rollout.report(web, "live", "liveVersion", 1);
 
-            Await.until("a second assignment", () -> client.all("assignment").size() > 1);
+            await("a second assignment").until(() -> client.all("assignment").size() > 1);
             assertThat(rollout.read().text("phase")).isEqualTo("canary");
             rollout.report(web, "live", "liveVersion", 1);
 

@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestTracker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +66,7 @@ class ConnectionLimitTest {
         assertThat(answered("127.0.0.2", MOST + 5)).isEqualTo(MOST);
         assertThat(answered("127.0.0.3", MOST)).isEqualTo(MOST);
         for (Socket socket : open.subList(0, 3)) socket.close();
-        Await.until("what was closed is free again", () -> isAnswered("127.0.0.2"));
+        await("what was closed is free again").until(() -> isAnswered("127.0.0.2"));
     }
 
     /** Everybody behind it comes from its address. */

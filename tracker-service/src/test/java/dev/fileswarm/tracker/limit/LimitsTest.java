@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.limit;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
@@ -96,9 +96,8 @@ class LimitsTest {
         isOver("sign-ins-per-address", refused);
         register(from("203.0.113.2"), "somebody-else").is(201);
         flooder.get("/api/v1/peers?limit=1").is(200);
-        Await.until(
-                "the flooder may register again after a while",
-                () -> register(flooder, "later").status() == 201);
+        await("the flooder may register again after a while")
+                .until(() -> register(flooder, "later").status() == 201);
     }
 
     @Test

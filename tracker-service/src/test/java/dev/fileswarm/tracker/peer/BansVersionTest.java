@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,9 +25,8 @@ class BansVersionTest {
             Thread ban = Thread.ofPlatform().unstarted(version::change);
             afterNextRead.set(() -> {
                 ban.start();
-                Await.until(
-                        "the ban has ended or waits for the poll",
-                        () -> !ban.isAlive() || ban.getState() == Thread.State.BLOCKED);
+                await("the ban has ended or waits for the poll")
+                        .until(() -> !ban.isAlive() || ban.getState() == Thread.State.BLOCKED);
             });
 
             version.look();

@@ -2,11 +2,11 @@ package dev.fileswarm.tracker.peer;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.peer.address.CallerHost;
@@ -489,9 +489,13 @@ class PeersTest {
                 .path("tableVersion")
                 .asLong();
         newPeer();
-        Await.until(
-                "the table's version is beyond " + before,
-                () -> ann.api().post(path, Map.of()).json().path("tableVersion").asLong() > before);
+        await("the table's version is beyond " + before)
+                .until(() -> ann.api()
+                                .post(path, Map.of())
+                                .json()
+                                .path("tableVersion")
+                                .asLong()
+                        > before);
     }
 
     private List<String> names(String query) {

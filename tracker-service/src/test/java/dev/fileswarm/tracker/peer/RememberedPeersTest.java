@@ -2,20 +2,20 @@ package dev.fileswarm.tracker.peer;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -161,9 +161,9 @@ class RememberedPeersTest {
                 .asBoolean();
     }
 
-    private static void within(Duration time, String what, BooleanSupplier condition) {
+    private static void within(Duration time, String what, Callable<Boolean> condition) {
         long start = System.nanoTime();
-        Await.until(what, condition);
+        await(what).until(condition);
         assertThat(Duration.ofNanos(System.nanoTime() - start)).as(what).isLessThan(time);
     }
 }

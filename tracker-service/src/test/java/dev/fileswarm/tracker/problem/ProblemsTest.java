@@ -2,9 +2,9 @@ package dev.fileswarm.tracker.problem;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.RawHttp;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
@@ -153,7 +153,7 @@ class ProblemsTest {
                 senders.add(sender);
                 sender.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             }
-            Await.until("one is refused", () -> senders.stream().anyMatch(ProblemsTest::isAnswered));
+            await("one is refused").until(() -> senders.stream().anyMatch(ProblemsTest::isAnswered));
             Socket refused = senders.stream()
                     .filter(ProblemsTest::isAnswered)
                     .findFirst()
@@ -167,9 +167,8 @@ class ProblemsTest {
             for (Socket sender : senders) sender.close();
         }
         String large = "{\"name\":\"" + "x".repeat(15_000) + "\"}";
-        Await.until(
-                "what they took is free again",
-                () -> api().post("/api/v1/peers", large).status() == 400);
+        await("what they took is free again")
+                .until(() -> api().post("/api/v1/peers", large).status() == 400);
     }
 
     private static boolean isAnswered(Socket socket) {

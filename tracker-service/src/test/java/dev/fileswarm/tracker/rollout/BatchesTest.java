@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
@@ -175,7 +175,7 @@ class BatchesTest extends RolloutFixture {
         Api operator = tracker().api().as(tracker().operatorToken());
         group.forEach(peer ->
                 operator.put("/api/v1/members/" + peer.name() + "/groups/first").is(204));
-        Await.until("a canary may switch", () -> !admitted().isEmpty());
+        await("a canary may switch").until(() -> !admitted().isEmpty());
         rollout.report(onlyAdmitted(), "live");
 
         assertThat(onlyAdmitted()).isIn(group);

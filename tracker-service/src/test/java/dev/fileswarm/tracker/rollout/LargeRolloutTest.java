@@ -1,8 +1,8 @@
 package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
@@ -27,10 +27,10 @@ class LargeRolloutTest {
                     TestPeer.registered(tracker.api(), "ann"), "large", 1, Map.of("canary", "100%", "batch", "1"));
 
             rollout.report(first, "staged");
-            Await.until("the first may switch", () -> assignment(first).equals("canary true"));
+            await("the first may switch").until(() -> assignment(first).equals("canary true"));
             rollout.report(second, "staged");
             rollout.report(first, "live");
-            Await.until("the second may switch", () -> assignment(second).equals("canary true"));
+            await("the second may switch").until(() -> assignment(second).equals("canary true"));
 
             rollout.report(second, "failed");
             assertThat(assignment(first)).isEqualTo("halted false");

@@ -1,13 +1,13 @@
 package dev.fileswarm.tracker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
@@ -106,7 +106,7 @@ class RolloutsTest extends RolloutFixture {
 
         signOut(canary);
 
-        Await.until("the other is the canary", () -> assignment(other.api()).equals("canary 0 true"));
+        await("the other is the canary").until(() -> assignment(other.api()).equals("canary 0 true"));
     }
 
     @Test
@@ -116,7 +116,7 @@ class RolloutsTest extends RolloutFixture {
 
         TestPeer first = subscriber("a");
 
-        Await.until("it is the canary", () -> assignment(first.api()).equals("canary 0 true"));
+        await("it is the canary").until(() -> assignment(first.api()).equals("canary 0 true"));
     }
 
     @Test
@@ -204,10 +204,10 @@ class RolloutsTest extends RolloutFixture {
         assertThat(store.activeIds()).doesNotContain(modelId());
 
         TestPeer web = subscriber("web");
-        Await.until("it is swept", () -> store.activeIds().contains(modelId()));
+        await("it is swept").until(() -> store.activeIds().contains(modelId()));
 
         TestRollout.subscribe(web).is(204);
-        Await.until("it is left alone", () -> !store.activeIds().contains(modelId()));
+        await("it is left alone").until(() -> !store.activeIds().contains(modelId()));
     }
 
     @Test

@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.Relay;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
@@ -38,9 +38,8 @@ class StoreGaugesTest {
                     .contains("fileswarm_store_up 0.0", "fileswarm_peers_online NaN", "fileswarm_streams 0.0");
 
             network.mend();
-            Await.until(
-                    "the store is up",
-                    () -> scrape(tracker)
+            await("the store is up")
+                    .until(() -> scrape(tracker)
                             .lines()
                             .toList()
                             .containsAll(List.of("fileswarm_store_up 1.0", "fileswarm_peers_online 0.0")));

@@ -2,11 +2,11 @@ package dev.fileswarm.tracker.swarm;
 
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
@@ -312,9 +312,8 @@ class ContentionTest {
                 });
                 // At the tracker that was asked to: the other may remember the name for a moment.
                 other.api().get("/api/v1/peers/ann").isProblem(404, "unknown-peer");
-                Await.until(
-                        "both trackers have released the name",
-                        () -> own.api().get("/api/v1/peers/ann").status() == 404);
+                await("both trackers have released the name")
+                        .until(() -> own.api().get("/api/v1/peers/ann").status() == 404);
                 assertThat(own.api().get("/api/v1/offers").json().path("items").size())
                         .isZero();
                 ann = TestPeer.registered(other.api(), "ann");
@@ -333,9 +332,8 @@ class ContentionTest {
                 SwarmTest.announce(ann, SwarmTest.request(1, 1, SwarmTest.holds(content, 3, 1)))
                         .is(200);
                 // This one may remember for a moment that nobody has the name.
-                Await.until(
-                        "the new owner is a holder",
-                        () -> own.api()
+                await("the new owner is a holder")
+                        .until(() -> own.api()
                                         .get("/api/v1/contents/" + content + "/holders")
                                         .json()
                                         .at("/holders/0/held")

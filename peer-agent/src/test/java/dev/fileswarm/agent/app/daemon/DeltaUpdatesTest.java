@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.command.download.FetchLines;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -29,6 +28,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,7 @@ class DeltaUpdatesTest extends SubscriberFixture {
     private ArtifactVersion snapshot(String name) throws Exception {
         ArtifactVersion version = agents.push(pushOf(name, true)).version();
         String cuts = version.attributes().get("cuts");
-        Await.until(() -> cuts == null || agents.chunksHeld("anna", cuts) > 0);
+        Awaitility.await().until(() -> cuts == null || agents.chunksHeld("anna", cuts) > 0);
         return version;
     }
 
@@ -211,7 +211,7 @@ class DeltaUpdatesTest extends SubscriberFixture {
         Path file = Files.write(folder.resolve(name), bytes);
         agents.agent("anna").offer(new OfferRequest(List.of(file.toString()), null, null, false, false), NOBODY);
         String id = TestTree.idOf(bytes).toString();
-        Await.until(() -> agents.chunksHeld("anna", id) > 0);
+        Awaitility.await().until(() -> agents.chunksHeld("anna", id) > 0);
         return id;
     }
 

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.download.Bound;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchHandle;
@@ -237,7 +237,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
         agent.fetch(chunk(2), NOBODY);
         provider.close();
         agent.downloads().begin(wanted);
-        Await.until(() -> now().waitingFor() != null);
+        await().until(() -> now().waitingFor() != null);
         deleteUnfinished();
         provider = open("provider");
 
@@ -245,7 +245,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
 
         assertThat(now().problem()).contains("film.mkv", ".part was deleted").doesNotContain("fileswarm get");
         assertThat(into).isEmptyDirectory();
-        Await.until(() -> now().bytes() == 0);
+        await().until(() -> now().bytes() == 0);
         agent.downloads().resume(List.of("film.mkv"));
         awaitState(DownloadStatus.FINISHED);
         assertThat(now().report().bytes()).isEqualTo(700_000);
@@ -315,7 +315,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
     @Test
     void another_content_for_the_same_name_is_refused_while_one_is_fetched() throws Exception {
         fetch();
-        Await.until(() -> agent.status().downloads() == 1);
+        await().until(() -> agent.status().downloads() == 1);
         ContentId other = new ContentId(wanted.contentId().root(), ChunkLayout.standard(10));
 
         assertThatThrownBy(() -> agent.fetch(FetchRequest.whole(other, into, "film.mkv"), NOBODY))

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.download.Bound;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -80,7 +80,7 @@ class DownloadsTest extends ProviderAndAgent {
 
         assertThat(now().state()).isEqualTo(DownloadStatus.RUNNING);
         provider = open("provider");
-        Await.until(() -> now().report() != null);
+        await().until(() -> now().report() != null);
         assertThat(now().report().heldChunks()).isEqualTo(1);
         assertThat(now().state()).isEqualTo(DownloadStatus.PARTIAL);
     }
@@ -160,7 +160,7 @@ class DownloadsTest extends ProviderAndAgent {
     @Test
     void pausing_and_resuming_a_download_that_somebody_waits_for_leaves_them_waiting() throws Exception {
         CompletableFuture<FetchReport> waiting = fetch();
-        Await.until(() -> agent.status().downloads() == 1);
+        await().until(() -> agent.status().downloads() == 1);
         agent.downloads().pause(List.of("film.mkv"));
         provider = open("provider");
         assertThat(waiting).isNotDone();
@@ -179,7 +179,7 @@ class DownloadsTest extends ProviderAndAgent {
         agent.fetch(first, NOBODY);
         provider.close();
         CompletableFuture<FetchReport> waiting = fetch();
-        Await.until(() -> agent.status().downloads() == 1);
+        await().until(() -> agent.status().downloads() == 1);
 
         assertThat(agent.downloads().cancel(List.of("film.mkv"), false)).hasSize(1);
 
@@ -196,7 +196,7 @@ class DownloadsTest extends ProviderAndAgent {
     @Test
     void who_asks_for_what_is_being_fetched_already_waits_for_that_and_has_it_too() throws Exception {
         CompletableFuture<FetchReport> first = fetch();
-        Await.until(() -> agent.status().downloads() == 1);
+        await().until(() -> agent.status().downloads() == 1);
         CompletableFuture<FetchReport> second = fetch();
         provider = open("provider");
 
@@ -247,7 +247,7 @@ class DownloadsTest extends ProviderAndAgent {
         AgentListener listener = event -> {
             if (event instanceof AgentEvent.Note note) waits.complete(note.text());
         };
-        Await.until(() -> agent.status().downloads() == 1);
+        await().until(() -> agent.status().downloads() == 1);
         CompletableFuture<FetchReport> second = fetch(wanted, listener);
         assertThat(waits.get()).contains("is already being downloaded");
 

@@ -6,11 +6,11 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.gateway.http.GatewaySettings;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.offer.OfferRequest;
@@ -92,7 +92,7 @@ class GatewayCacheTest {
         Offered file = new Offered("file" + seed, bytes, TestTree.idOf(bytes));
         Path path = Files.write(folder.resolve(file.name()), bytes);
         agents.agent(peer).offer(new OfferRequest(List.of(path.toString()), null, null, false, false), NOBODY);
-        Await.until(() -> agents.chunksHeld(peer, file.id().toString()) > 0);
+        await().until(() -> agents.chunksHeld(peer, file.id().toString()) > 0);
         return file;
     }
 
@@ -178,7 +178,7 @@ class GatewayCacheTest {
         download(file);
         download(file);
 
-        Await.until(() -> gateway.cachedBytes() <= 2 * MIB);
+        await().until(() -> gateway.cachedBytes() <= 2 * MIB);
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.subscription.Subscription;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class InheritedFolderTest extends SubscriberFixture {
         fillAndLeave();
         edit(version(1).resolve("name"), "own");
         inherit(1);
-        Await.until(() -> !Files.exists(metadata(1)));
+        Awaitility.await().until(() -> !Files.exists(metadata(1)));
         assertThat(version(1).toFile().list()).containsExactly("name");
     }
 
@@ -112,7 +112,7 @@ class InheritedFolderTest extends SubscriberFixture {
             Files.writeString(metadata(2).resolve(name), "");
         Files.createDirectory(metadata(9));
         agents.agent("ben").goOn();
-        Await.until(() -> Files.exists(metadata(1).resolve("record.json")) && !Files.exists(metadata(9)));
+        Awaitility.await().until(() -> Files.exists(metadata(1).resolve("record.json")) && !Files.exists(metadata(9)));
         leave();
         assertThat(metadata(2).resolve("record.json")).isNotEmptyFile();
         inherit(2);
@@ -156,7 +156,7 @@ class InheritedFolderTest extends SubscriberFixture {
         rollOut("one");
         Files.delete(obstacle);
         subscribe(2, null);
-        Await.until(() -> Files.exists(metadata(1).resolve("index")));
+        Awaitility.await().until(() -> Files.exists(metadata(1).resolve("index")));
     }
 
     @Test

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.DownloadEntry;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -102,7 +102,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
         agent = open("agent");
         agent.goOn();
 
-        Await.until(() -> tracker.peer("agent").holdings.containsKey(wanted.content()));
+        await().until(() -> tracker.peer("agent").holdings.containsKey(wanted.content()));
     }
 
     @Test
@@ -115,7 +115,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
         assertThatThrownBy(() -> agent.downloads().resume(List.of()))
                 .hasMessage(taken + " already exists (the others were resumed)");
 
-        Await.until(() -> Files.exists(into.resolve("film.mkv")));
+        await().until(() -> Files.exists(into.resolve("film.mkv")));
         assertThat(taken).hasContent("mine");
     }
 
@@ -160,16 +160,16 @@ class LeftDownloadsTest extends ProviderAndAgent {
         agent.fetch(wanted.pausedAfter(34), NOBODY);
         provider.close();
         agent.downloads().begin(wanted);
-        Await.until(() -> now().waitingFor() != null);
+        await().until(() -> now().waitingFor() != null);
         Path away = Files.move(into, folder.resolve("away"));
         if (isAwayAtStart) restart();
         provider = open("provider");
         awaitState(DownloadStatus.FAILED);
-        if (!isAwayAtStart) Await.until(this::isFailureTold);
+        if (!isAwayAtStart) await().until(this::isFailureTold);
 
         Files.move(away, into);
 
-        Await.until(() -> {
+        await().until(() -> {
             agent.recheckFiles();
             return now().state().equals(DownloadStatus.FINISHED);
         });

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.PausedWriter;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -55,12 +55,12 @@ class OfferedFilesTest extends ProviderAndAgent {
                 wanted.content(), new FetchTarget(into, "film.mkv", false), FetchOptions.givingUpAfter(1));
 
         // On a busy machine, a fetch may give up before it has reached the provider.
-        Await.until(() -> {
+        await().until(() -> {
             assertThatThrownBy(() -> agent.fetch(impatient, NOBODY)).isInstanceOf(AgentException.class);
             return !unread(provider, Notice.ServeRefused.class).isEmpty();
         });
 
-        Await.until(() -> unshared(provider).size() == 1);
+        await().until(() -> unshared(provider).size() == 1);
         provider.close();
         provider = open("provider");
         assertThat(unshared(provider)).singleElement().satisfies(notice -> {
@@ -100,14 +100,14 @@ class OfferedFilesTest extends ProviderAndAgent {
 
         List<AgentEvent> told = new CopyOnWriteArrayList<>();
         fetch(wanted, told::add);
-        Await.until(() -> told.stream()
+        await().until(() -> told.stream()
                 .anyMatch(event -> event instanceof AgentEvent.Note(String text)
                         && text.startsWith("provider is banned from this download")));
 
         FetchRequest next = new FetchRequest.File(
                 otherContent, new FetchTarget(into, "other.bin", false), FetchOptions.givingUpAfter(20));
         assertThat(agent.fetch(next, NOBODY).complete()).isTrue();
-        Await.until(() -> unshared(provider).size() == 1);
+        await().until(() -> unshared(provider).size() == 1);
         assertThat(provider.shares()).extracting(Share::name).containsExactly("other.bin");
     }
 
@@ -140,7 +140,7 @@ class OfferedFilesTest extends ProviderAndAgent {
         Path moved = Files.move(file, folder.resolve("moved.mkv"));
         List<AgentEvent> told = new CopyOnWriteArrayList<>();
         CompletableFuture<FetchReport> fetched = fetch(wanted, told::add);
-        Await.until(() -> told.contains(new AgentEvent.Note("provider no longer offers it: the file was deleted")));
+        await().until(() -> told.contains(new AgentEvent.Note("provider no longer offers it: the file was deleted")));
 
         provider.offer(offer(moved), NOBODY);
 
@@ -153,11 +153,11 @@ class OfferedFilesTest extends ProviderAndAgent {
         provider = open("provider");
         Path away = Files.move(file, folder.resolve("away"));
         assertThatThrownBy(() -> agent.fetch(impatient(), NOBODY)).isInstanceOf(AgentException.class);
-        Await.until(() -> tracker.offersOf("provider").isEmpty());
+        await().until(() -> tracker.offersOf("provider").isEmpty());
 
         Files.move(away, file);
 
-        Await.until(() -> tracker.offersOf("provider").equals(List.of("film.mkv")));
+        await().until(() -> tracker.offersOf("provider").equals(List.of("film.mkv")));
         assertThat(agent.fetch(patient(), NOBODY).complete()).isTrue();
     }
 
@@ -191,23 +191,23 @@ class OfferedFilesTest extends ProviderAndAgent {
         tracker.away(true);
         provider.offer(offer(other), NOBODY);
         provider.withdraw(List.of("film.mkv"));
-        Await.until(() -> withdrawalsAsked() == CallPolicy.QUICK.tries());
+        await().until(() -> withdrawalsAsked() == CallPolicy.QUICK.tries());
 
         tracker.away(false);
 
-        Await.until(() -> tracker.offersOf("provider").equals(List.of("other.txt")));
+        await().until(() -> tracker.offersOf("provider").equals(List.of("other.txt")));
     }
 
     @Test
     void a_tracker_that_comes_back_with_an_older_store_is_told_again_what_is_offered() throws Exception {
         provider = open("provider");
         tracker.away(true);
-        Await.until(() -> provider.status().trackerState().startsWith("away"));
+        await().until(() -> provider.status().trackerState().startsWith("away"));
         tracker.forgetOffers();
 
         tracker.away(false);
 
-        Await.until(() -> tracker.offersOf("provider").equals(List.of("film.mkv")));
+        await().until(() -> tracker.offersOf("provider").equals(List.of("film.mkv")));
     }
 
     private long withdrawalsAsked() {
@@ -227,12 +227,12 @@ class OfferedFilesTest extends ProviderAndAgent {
                 request -> request.getMethod().equals("DELETE") ? answerAfter(answering) : null);
 
         provider.withdraw(List.of(many.toRealPath().toString()));
-        Await.until(() -> withdrawalsAsked() >= Sharing.MAX_WITHDRAWING);
+        await().until(() -> withdrawalsAsked() >= Sharing.MAX_WITHDRAWING);
         provider.offer(offer(Files.writeString(folder.resolve("other.txt"), "other")), NOBODY); // has its turn
 
         assertThat(withdrawalsAsked()).isEqualTo(Sharing.MAX_WITHDRAWING);
         answering.countDown();
-        Await.until(() -> withdrawalsAsked() == 40);
+        await().until(() -> withdrawalsAsked() == 40);
     }
 
     private static MockResponse answerAfter(CountDownLatch answering) {
@@ -361,7 +361,7 @@ class OfferedFilesTest extends ProviderAndAgent {
             assertThat(agent.shares()).extracting(Share::name).containsExactly("whole");
         }
 
-        Await.until(() -> agent.shares().size() == 2);
+        await().until(() -> agent.shares().size() == 2);
     }
 
     @Test

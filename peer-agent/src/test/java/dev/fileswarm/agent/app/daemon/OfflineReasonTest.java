@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
-import dev.fileswarm.agent.peer.transfer.Await;
+import static org.awaitility.Awaitility.await;
+
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,11 +14,11 @@ class OfflineReasonTest {
                 TestAgent anna = TestAgent.start(home, "anna", tracker.url())) {
             tracker.away(true);
             anna.agent.askFirst(tracker.url());
-            Await.until(() -> !anna.agent.isOnline());
+            await().until(() -> !anna.agent.isOnline());
 
             tracker.interceptOutsideContract(_ -> FakeTracker.problem(503, "store-unavailable", "The store is down."));
 
-            Await.until(() -> anna.agent.status().toString().contains("The store is down."));
+            await().until(() -> anna.agent.status().toString().contains("The store is down."));
         }
     }
 }

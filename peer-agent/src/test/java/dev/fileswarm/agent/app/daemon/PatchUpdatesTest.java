@@ -9,7 +9,6 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -37,6 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -197,7 +197,7 @@ class PatchUpdatesTest extends SubscriberFixture {
         if (!fault.equals("missing")) {
             Path file = Files.write(folder.resolve("bad"), bytes);
             agents.agent("anna").offer(new OfferRequest(List.of(file.toString()), null, null, false, false), NOBODY);
-            Await.until(() -> agents.chunksHeld("anna", id) > 0);
+            Awaitility.await().until(() -> agents.chunksHeld("anna", id) > 0);
         }
         TreeRequest tree = new TreeRequest(
                 version.tree(),

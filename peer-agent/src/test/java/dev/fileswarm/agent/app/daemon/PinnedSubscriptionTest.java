@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.subscription.Subscription;
@@ -13,6 +12,7 @@ import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class PinnedSubscriptionTest extends SubscriberFixture {
     void a_pin_leaves_the_rollouts_until_the_tag_is_subscribed_again() throws Exception {
         pin(1);
         await(State.LIVE, 1);
-        Await.until(() -> List.of().equals(tracker.subscriptionsOf("ben")));
+        Awaitility.await().until(() -> List.of().equals(tracker.subscriptionsOf("ben")));
         assertThat(storedSubscriptions().path("format").asInt()).isEqualTo(3);
         assertThat(storedSubscriptions().path("subscriptions")).isEmpty();
 

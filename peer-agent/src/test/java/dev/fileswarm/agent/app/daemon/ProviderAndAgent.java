@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.store.DiskReserve;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.download.DownloadStatus;
@@ -127,7 +127,7 @@ abstract class ProviderAndAgent {
     }
 
     void awaitState(String state) {
-        Await.until(() -> now().state().equals(state));
+        await().until(() -> now().state().equals(state));
     }
 
     CompletableFuture<FetchReport> fetch() {

@@ -5,11 +5,11 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.request;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -76,7 +76,7 @@ class SharedTreesTest {
         assertThat(changed.version().reference()).isEqualTo("anna/model:v2");
         assertThat(changed.bytesRead()).isEqualTo(1 << 20);
         assertThat(agents.home("anna").resolve("store/trees").toFile().list()).hasSize(1);
-        Await.until(() -> agents.chunksHeld("anna", again.version().body()) == 0);
+        await().until(() -> agents.chunksHeld("anna", again.version().body()) == 0);
     }
 
     @Test
@@ -102,7 +102,7 @@ class SharedTreesTest {
         agents.agent("ben").fetch(request(version, target).pausedAfter(25), NOBODY);
 
         assertThat(agents.home("ben").resolve("store/trees")).isEmptyDirectory();
-        Await.until(() -> agents.chunksHeld("ben", version.body()) == 3);
+        await().until(() -> agents.chunksHeld("ben", version.body()) == 3);
     }
 
     @Test
@@ -166,7 +166,7 @@ class SharedTreesTest {
 
         agents.agent("ben").downloads().begin(request(version, folder.resolve("whole")));
         assertThat(agents.running("anna").await(Notice.Unshared.class).why()).contains("\"b.bin\"");
-        Await.until(() -> agents.chunksHeld("anna", version.body()) == 8);
+        await().until(() -> agents.chunksHeld("anna", version.body()) == 8);
         assertThat(agents.agent("ben")
                         .downloads()
                         .cancel(List.of(), true)
@@ -246,13 +246,13 @@ class SharedTreesTest {
 
             @Override
             public void write(byte[] bytes, int offset, int length) {
-                Await.until(() -> agents.chunksHeld("ben", version.body()) > 0);
+                await().until(() -> agents.chunksHeld("ben", version.body()) > 0);
             }
         };
 
         agents.agent("ben").stream(request(version, target), slowReader, NOBODY);
 
-        Await.until(() -> agents.chunksHeld("ben", version.body()) == 0);
+        await().until(() -> agents.chunksHeld("ben", version.body()) == 0);
     }
 
     @Test
@@ -277,7 +277,7 @@ class SharedTreesTest {
                 .containsExactly("anna/model:v1");
         assertThat(Path.of(first.servedFrom())).doesNotExist();
         assertThat(source.resolve("b.bin")).hasContent("edited");
-        Await.until(() -> agents.chunksHeld("anna", first.version().body()) == 0);
+        await().until(() -> agents.chunksHeld("anna", first.version().body()) == 0);
     }
 
     @Test

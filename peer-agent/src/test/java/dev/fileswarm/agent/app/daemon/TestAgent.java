@@ -26,9 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** An agent in this process, on loopback, with all of its notices and lines. */
 final class TestAgent implements AutoCloseable {
@@ -95,7 +96,7 @@ final class TestAgent implements AutoCloseable {
     <N extends Notice> N await(Class<N> kind, Predicate<N> isMeant) throws Exception {
         try {
             until(kind.getSimpleName(), () -> find(kind, isMeant).isPresent());
-        } catch (AssertionError e) {
+        } catch (ConditionTimeoutException e) {
             throw new AssertionError("no " + kind.getSimpleName() + " among " + unread(), e);
         }
         return find(kind, isMeant).orElseThrow();
@@ -109,12 +110,8 @@ final class TestAgent implements AutoCloseable {
                 .findFirst();
     }
 
-    static void until(String what, Callable<Boolean> condition) throws Exception {
-        long endNanos = System.nanoTime() + CONDITION_TIMEOUT.toNanos();
-        while (!condition.call()) {
-            if (System.nanoTime() > endNanos) throw new AssertionError("not in time: " + what);
-            LockSupport.parkNanos(5_000_000);
-        }
+    static void until(String what, Callable<Boolean> condition) {
+        Awaitility.await(what).atMost(CONDITION_TIMEOUT).until(condition);
     }
 
     void readAll() throws Exception {

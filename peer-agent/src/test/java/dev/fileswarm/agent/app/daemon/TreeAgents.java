@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.app.daemon;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -65,8 +65,9 @@ public final class TreeAgents implements AutoCloseable {
     }
 
     void awaitHolder(String peer, ArtifactVersion version) {
-        Await.until(() -> chunksHeld(peer, TreeId.parse(version.tree()).index().toString()) > 0
-                && (version.size() == 0 || chunksHeld(peer, version.body()) > 0));
+        await().until(() ->
+                chunksHeld(peer, TreeId.parse(version.tree()).index().toString()) > 0
+                        && (version.size() == 0 || chunksHeld(peer, version.body()) > 0));
     }
 
     int chunksHeld(String peer, String content) {

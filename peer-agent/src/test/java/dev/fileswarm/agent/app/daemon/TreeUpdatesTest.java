@@ -6,6 +6,7 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.request;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.Seeds;
 import dev.fileswarm.agent.content.hash.Holes;
@@ -14,7 +15,6 @@ import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchEstimate;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -104,7 +104,7 @@ class TreeUpdatesTest {
     private ArtifactVersion push() throws Exception {
         ArtifactVersion version = agents.push(source, name).version();
         String cuts = version.attributes().get("cuts");
-        Await.until(() -> cuts == null || agents.chunksHeld("anna", cuts) > 0);
+        await().until(() -> cuts == null || agents.chunksHeld("anna", cuts) > 0);
         return version;
     }
 
@@ -193,7 +193,7 @@ class TreeUpdatesTest {
         get(first);
         agents.agent("cleo").fetch(request(first, archive), NOBODY);
         agents.awaitHolder("cleo", first);
-        Await.until(() -> agents.chunksHeld("cleo", first.attributes().get("cuts")) > 0);
+        await().until(() -> agents.chunksHeld("cleo", first.attributes().get("cuts")) > 0);
         insert("big.bin", 100, 5);
         Files.write(source.resolve("new"), bytes(10));
         get(push());
@@ -367,7 +367,7 @@ class TreeUpdatesTest {
         Files.write(target.resolve("big.bin"), bytes(3 * MIB));
         FetchRequest fromBen = new FetchRequest.Chunks(
                 second.body(), List.of(0), new FetchTarget(folder, "chunk", false), FetchOptions.of("ben", 2L, null));
-        Await.until(() -> agents.chunksHeld("ben", second.body()) > 0);
+        await().until(() -> agents.chunksHeld("ben", second.body()) > 0);
         List<AgentEvent> events = new CopyOnWriteArrayList<>();
 
         failureOf(() -> agents.agent("cleo").fetch(fromBen, events::add));
@@ -526,7 +526,7 @@ class TreeUpdatesTest {
         Path offered = Files.write(folder.resolve(name), content);
         agents.agent("anna").offer(new OfferRequest(List.of(offered.toString()), null, null, false, false), NOBODY);
         String id = TestTree.idOf(content).toString();
-        Await.until(() -> agents.chunksHeld("anna", id) > 0);
+        await().until(() -> agents.chunksHeld("anna", id) > 0);
         List<AgentEvent> events = new CopyOnWriteArrayList<>();
 
         FetchReport report = ben.fetch(

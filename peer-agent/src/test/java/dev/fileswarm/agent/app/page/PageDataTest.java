@@ -2,10 +2,10 @@ package dev.fileswarm.agent.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.people.ChatMessage;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class PageDataTest {
                             into.toString(),
                             "force",
                             false));
-            Await.until(() -> page.get("served").size() == 1);
+            await().until(() -> page.get("served").size() == 1);
 
             assertThat(page.get("served").at("/0/isComplete").asBoolean()).isFalse();
             assertThat(into.resolve("model/data").toFile().list()).containsExactly("a [1]*.txt");
@@ -94,7 +94,7 @@ class PageDataTest {
                                 into.toString(),
                                 "force",
                                 false));
-                Await.until(() -> Files.exists(into.resolve("model").resolve(name))
+                await().until(() -> Files.exists(into.resolve("model").resolve(name))
                         && page.get("now").at("/downloads").values().stream()
                                 .allMatch(download ->
                                         download.path("state").asString().equals("finished")));
@@ -123,7 +123,7 @@ class PageDataTest {
                     Map.of("content", content, "name", "large.bin", "folder", into.toString(), "force", false));
 
             String target = into.resolve("large.bin").toString();
-            Await.until(() ->
+            await().until(() ->
                     bob.post("downloads/details", target).at("/pieces/held").asInt() > 1);
             JsonNode details = bob.post("downloads/details", target);
 
@@ -146,7 +146,7 @@ class PageDataTest {
         Agent anna = agents.agent("anna");
         agents.agent("bob");
         agents.tracker.people.deliver("bob", "anna", "hello", true);
-        Await.until(() -> anna.monitor().messages().size() == 1);
+        await().until(() -> anna.monitor().messages().size() == 1);
         Long notice = anna.monitor().messages().getFirst().unreadNotice();
         anna.people().markRead(List.of(notice));
         anna.people().message("Bob", "hi");

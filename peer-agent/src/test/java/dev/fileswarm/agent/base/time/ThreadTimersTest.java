@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.base.time;
 
-import dev.fileswarm.agent.peer.transfer.Await;
+import static org.awaitility.Awaitility.await;
+
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class ThreadTimersTest {
                 if (runs.incrementAndGet() == 1) throw new StackOverflowError();
             });
 
-            Await.until(() -> runs.get() > 1);
+            await().until(() -> runs.get() > 1);
         }
     }
 }

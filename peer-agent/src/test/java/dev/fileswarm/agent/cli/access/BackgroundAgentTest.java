@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -148,7 +148,7 @@ class BackgroundAgentTest {
             try (FileChannel ending = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 ending.lock();
                 offer = CompletableFuture.supplyAsync(() -> alice.run("offer", file.toString()));
-                Await.until(() -> has(log, "waiting for another agent of this home"));
+                await().until(() -> has(log, "waiting for another agent of this home"));
             }
 
             var ran = offer.get();
@@ -170,13 +170,13 @@ class BackgroundAgentTest {
                 FutureTask<CommandLineRunner.Ran> get =
                         new FutureTask<>(() -> alice.run("get", NOBODYS_FILE + "0", "-o", "film.mkv"));
                 Thread waiting = Thread.ofVirtual().start(get);
-                Await.until(() -> Files.exists(agentFile));
+                await().until(() -> Files.exists(agentFile));
                 assertThat(alice.run(left.split(" ")).status()).isZero();
 
                 waiting.interrupt();
 
                 assertThat(get.get().err()).contains("started the agent of alice in the background");
-                Await.until(() -> Files.exists(agentFile));
+                await().until(() -> Files.exists(agentFile));
                 assertThat(LocalApiAddress.read(agentFile).orElseThrow().pid())
                         .isNotEqualTo(ProcessHandle.current().pid());
             } finally {
@@ -215,29 +215,29 @@ class BackgroundAgentTest {
                 FutureTask<CommandLineRunner.Ran> first =
                         new FutureTask<>(() -> alice.run("get", NOBODYS_FILE + "0", "-o", "film.mkv"));
                 Thread firstWaits = Thread.ofVirtual().start(first);
-                Await.until(() -> Files.exists(agentFile));
+                await().until(() -> Files.exists(agentFile));
                 LocalApiAddress firsts = LocalApiAddress.read(agentFile).orElseThrow();
                 FutureTask<CommandLineRunner.Ran> second =
                         new FutureTask<>(() -> alice.run("get", NOBODYS_FILE + "1", "-o", "other.mkv"));
                 Thread secondWaits = Thread.ofVirtual().start(second);
-                Await.until(() -> alice.run("downloads").out().contains("other.mkv"));
+                await().until(() -> alice.run("downloads").out().contains("other.mkv"));
                 assertThat(alice.run("offer", "a.txt").status()).isZero();
 
                 firstWaits.interrupt();
                 // The agent that the first download starts must not take over before the second download does.
-                Await.until(() -> alice.agents().findAny().isPresent());
+                await().until(() -> alice.agents().findAny().isPresent());
                 alice.agents().forEach(ProcessHandle::destroyForcibly);
                 first.get();
-                Await.until(() -> isAnother(firsts, agentFile));
+                await().until(() -> isAnother(firsts, agentFile));
                 secondWaits.interrupt();
 
                 assertThat(second.get().err())
                         .contains("without its options and limits", "started the agent of alice in the background");
-                Await.until(() -> Files.exists(agentFile));
+                await().until(() -> Files.exists(agentFile));
             } finally {
                 alice.run("stop");
                 alice.agents().forEach(ProcessHandle::destroyForcibly); // those that came too late
-                Await.until(() -> alice.agents().findAny().isEmpty());
+                await().until(() -> alice.agents().findAny().isEmpty());
             }
         }
     }
@@ -269,7 +269,7 @@ class BackgroundAgentTest {
             SessionFile session = new SessionFile(alice.home().resolve("session.json"));
 
             var offer = CompletableFuture.supplyAsync(() -> alice.run("offer", file.toString()));
-            Await.until(() -> Files.exists(alice.home().resolve("log/agent.log")));
+            await().until(() -> Files.exists(alice.home().resolve("log/agent.log")));
             session.beginSignOut();
 
             var ran = offer.get();

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.warm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.Home;
@@ -10,7 +11,6 @@ import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.warm.Connection.Kind;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -284,7 +284,7 @@ class WarmServerTest {
         FutureTask<OptionalInt> status = new FutureTask<>(() -> run(line));
         Thread thread = Thread.startVirtualThread(status);
         started.acquire();
-        Await.until(() -> thread.getState() == Thread.State.WAITING);
+        await().until(() -> thread.getState() == Thread.State.WAITING);
         return new Client(thread, status);
     }
 

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.content.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class FoldersTest {
             });
             try (OutputStream _ = Files.newOutputStream(folder.resolve("block-hashes"))) {
                 Thread thread = Thread.ofPlatform().start(deletion);
-                Await.until(() -> deletion.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+                await().until(() -> deletion.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
             }
 
             deletion.get();

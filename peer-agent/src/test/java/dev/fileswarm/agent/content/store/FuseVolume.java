@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.content.store;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public record FuseVolume(Path root) implements AutoCloseable {
 
     /** FUSE releases a closed file asynchronously. Until then, one that was deleted is listed as {@code .fuse_hidden...}. */
     public void awaitEmpty() {
-        Await.until(() -> root.toFile().list().length == 0);
+        await().until(() -> root.toFile().list().length == 0);
     }
 
     private static FuseVolume mount(Path scratch, String script) throws Exception {

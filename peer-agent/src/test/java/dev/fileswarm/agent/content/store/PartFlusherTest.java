@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.content.store;
 
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import org.junit.jupiter.api.Test;
 
 class PartFlusherTest {
@@ -14,7 +14,7 @@ class PartFlusherTest {
 
         flusher.dirty();
 
-        Await.until(() -> !flusher.isHealthy());
+        await().until(() -> !flusher.isHealthy());
         assertThatIOException().isThrownBy(flusher::requireHealthy).withMessageContaining("fault in a mapped file");
         flusher.stop();
     }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.fileswarm.agent.content.store.Writeback.Range;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,7 +57,7 @@ class WritebackTest {
             return null;
         });
         Thread writer = Thread.ofVirtual().start(oneMore);
-        Await.until(() -> writer.getState() == Thread.State.WAITING);
+        Awaitility.await().until(() -> writer.getState() == Thread.State.WAITING);
         assertThat(oneMore).isNotDone();
 
         diskSucceeds.complete(true);

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.fleet.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.libc.NativePipe;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.hook.ProcessTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
 import dev.fileswarm.protocol.name.Reference;
@@ -111,7 +111,7 @@ class ServerTest {
             assertThat(server.busyPort()).hasValue(port);
         }
         // A process that another test is starting holds a copy of the socket for a moment.
-        Await.until(() -> server.busyPort().isEmpty());
+        await().until(() -> server.busyPort().isEmpty());
     }
 
     @Test

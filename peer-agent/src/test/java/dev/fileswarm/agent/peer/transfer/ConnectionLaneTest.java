@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
@@ -89,7 +90,7 @@ class ConnectionLaneTest {
         agree();
         lane.request(REQUEST);
         listener.ended("no way through");
-        Await.until(() -> isLost);
+        await().until(() -> isLost);
         assertThat(sent).noneMatch(LaneRequest.class::isInstance);
         assertThat(lane.bringAbout()).as("so soon after it failed").isFalse();
     }

@@ -7,6 +7,7 @@ import static dev.fileswarm.agent.peer.wire.LaneControl.Step.END;
 import static dev.fileswarm.agent.peer.wire.LaneControl.Step.JOIN;
 import static dev.fileswarm.agent.peer.wire.LaneControl.Step.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
@@ -161,11 +162,11 @@ class HostileLanesTest extends LaneFixture {
         bobsLink.resizeLanes(1);
         RawTls lane = dial(mallory)
                 .send(new LaneControl(JOIN, next(link, LaneControl.class).lane()));
-        Await.until(() -> !bobsLink.tcpLanes(INBOUND).isEmpty());
+        await().until(() -> !bobsLink.tcpLanes(INBOUND).isEmpty());
         int request = bobsLink.request(source.content(), chunk(0));
 
         lane.send(new Blocks(request, 0, ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES)));
-        Await.until(() -> follower.data.containsKey(request));
+        await().until(() -> follower.data.containsKey(request));
         lane.send(new byte[] {0, 0, 1, 0, 8, 0}).close();
 
         assertThat(follower.next()).isEqualTo("busy " + request);

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -283,7 +284,7 @@ class HostilePeerTest {
             try (RawTls raw = RawTls.connect(mallory, carol.address().tcpPort())) {
                 open(raw);
                 for (int i = 1; i <= 500; i++) raw.send(request(i));
-                Await.until(() -> carol.events.lines.contains("closed mallory TIMED_OUT"));
+                Awaitility.await().until(() -> carol.events.lines.contains("closed mallory TIMED_OUT"));
             }
         }
     }
@@ -370,7 +371,7 @@ class HostilePeerTest {
     }
 
     private void await(String event) throws InterruptedException {
-        Await.until(() -> bob.events.lines.contains(event));
+        Awaitility.await().until(() -> bob.events.lines.contains(event));
     }
 
     private void plainTls(String version) throws Exception {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.peer.transport.udp.DatagramSettings;
 import dev.fileswarm.agent.peer.wire.Follow;
@@ -67,7 +68,7 @@ class LanesTest {
         assertThat(carried.udpRttNanos()).isPositive();
 
         remote.unfollow(source.content(), Follow.Wish.DONE);
-        Await.until(() -> !bob.events.uploaded.isEmpty());
+        await().until(() -> !bob.events.uploaded.isEmpty());
         Carried given = bob.events.uploaded.getFirst();
         assertThat(given.udpBytes()).as("what its server tells of it").isEqualTo(source.bytes.length);
         assertThat(given.udpRttNanos()).isPositive();
@@ -106,7 +107,7 @@ class LanesTest {
         bob.share(source);
         RemotePeer remote = alice.connect(bob);
         remote.follow(source.content(), new RecordingFollower(), TransportChoice.UDP);
-        Await.until(() -> ((PeerConnection) remote).laneFigures() != null);
+        await().until(() -> ((PeerConnection) remote).laneFigures() != null);
     }
 
     @Test

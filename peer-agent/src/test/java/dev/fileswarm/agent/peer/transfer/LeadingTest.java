@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.protocol.content.BlockRun;
@@ -37,7 +38,7 @@ class LeadingTest {
             RecordingFollower annas = follow(anna, seed);
             RecordingFollower bens = follow(ben, seed);
 
-            Await.until(() -> annas.suggested.size() >= 2 && bens.suggested.size() >= 2);
+            await().until(() -> annas.suggested.size() >= 2 && bens.suggested.size() >= 2);
 
             List<ChunkIndex> all = new ArrayList<>(annas.suggested);
             all.addAll(bens.suggested);
@@ -54,7 +55,7 @@ class LeadingTest {
             anna.share(new MemorySource(1, 4 << 20));
             RecordingFollower annas = follow(anna, seed);
             follow(ben, seed);
-            Await.until(() -> !annas.suggested.isEmpty()); // seed listens to anna
+            await().until(() -> !annas.suggested.isEmpty()); // seed listens to anna
             RecordingFollower seeds = follow(seed, anna); // and now wants to know itself
             anna.connect(seed).unfollow(source.content(), Follow.Wish.DONE);
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
@@ -74,11 +75,11 @@ class LeftNetworkTest {
     @Test
     void links_from_an_address_that_it_has_no_longer_are_lost_at_once() throws Exception {
         connect();
-        Await.until(() -> looks.get() > 0);
+        await().until(() -> looks.get() > 0);
         assertThat(pool.peers()).hasSize(1);
 
         isAddressOurs = false;
-        Await.until(() -> events.lines.size() == 3);
+        await().until(() -> events.lines.size() == 3);
         assertThat(events.lines).containsExactlyInAnyOrder("opened bob", "left the network", "closed bob LOST");
     }
 
@@ -86,7 +87,7 @@ class LeftNetworkTest {
     void links_from_an_address_that_no_interface_ever_had_stay() throws Exception {
         isAddressOurs = false;
         connect();
-        Await.until(() -> looks.get() > 2);
+        await().until(() -> looks.get() > 2);
         assertThat(pool.peers()).hasSize(1);
     }
 }

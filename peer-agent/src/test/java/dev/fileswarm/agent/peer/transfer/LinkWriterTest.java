@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
@@ -63,7 +64,7 @@ class LinkWriterTest {
         tellFirst(pause);
 
         assertThat(isWokenBy(() -> holds(1, pause))).isTrue();
-        Await.until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+        await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
 
         assertThat(isWokenBy(() -> holds(2, pause))).isFalse();
         assertThat(isWokenBy(outbox::close)).isTrue();
@@ -76,7 +77,7 @@ class LinkWriterTest {
 
         assertThat(isWokenBy(() -> holds(1, pause))).isTrue();
 
-        Await.until(() -> sent.contains(new HaveMore(CONTENT, List.of(new ChunkIndex(1)))));
+        await().until(() -> sent.contains(new HaveMore(CONTENT, List.of(new ChunkIndex(1)))));
     }
 
     @Test
@@ -91,12 +92,12 @@ class LinkWriterTest {
                 }))
                 .isTrue();
 
-        Await.until(gate::tryEnter);
+        await().until(gate::tryEnter);
     }
 
     private void tellFirst(Duration pause) {
         assertThat(isWokenBy(() -> holds(0, pause))).isTrue();
-        Await.until(() -> sent.size() == 1);
+        await().until(() -> sent.size() == 1);
     }
 
     private void holds(int chunk, Duration pause) {
@@ -105,7 +106,7 @@ class LinkWriterTest {
 
     /** A thread that is signalled queues for the lock at once. */
     private boolean isWokenBy(Runnable change) {
-        Await.until(() -> LockSupport.getBlocker(thread) instanceof Condition);
+        await().until(() -> LockSupport.getBlocker(thread) instanceof Condition);
         lock.lock();
         try {
             change.run();

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
+import static org.awaitility.Awaitility.await;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -14,7 +16,7 @@ public final class LoggedWarnings implements AutoCloseable {
     private final Logger logger;
 
     public LoggedWarnings(Class<?> source) {
-        Await.until(() ->
+        await().until(() ->
                 LoggerFactory.getILoggerFactory() instanceof LoggerContext); // other tests may be about to make it
         logger = ((LoggerContext) LoggerFactory.getILoggerFactory()).getLogger(source);
         log.start();

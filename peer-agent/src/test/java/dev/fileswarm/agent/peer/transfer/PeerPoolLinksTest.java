@@ -2,6 +2,7 @@ package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.peer.session.SessionTimes;
@@ -80,7 +81,7 @@ class PeerPoolLinksTest {
             Thread.startVirtualThread(dial);
             try (Socket _ = silent.accept()) {
                 bob.connect(alice);
-                Await.until(() -> isServed(bob, alice, source));
+                await().until(() -> isServed(bob, alice, source));
                 reinstalled.connect(alice);
 
                 assertThat(dial.get().key()).isEqualTo(reinstalled.identity.key());
@@ -103,10 +104,10 @@ class PeerPoolLinksTest {
                 start.countDown();
                 there.get();
                 back.get();
-                Await.until(() -> isServed(alice, bob, source) && isServed(bob, alice, source));
+                await().until(() -> isServed(alice, bob, source) && isServed(bob, alice, source));
                 alice.pool.find(new PeerName("bob")).orElseThrow().close(CloseReason.DONE, "next round");
-                Await.until(
-                        () -> alice.pool.peers().isEmpty() && bob.pool.peers().isEmpty());
+                await().until(() ->
+                        alice.pool.peers().isEmpty() && bob.pool.peers().isEmpty());
             }
         }
     }
@@ -180,7 +181,7 @@ class PeerPoolLinksTest {
                 TestPeer alice = new TestPeer(cluster, "alice", folder);
                 TestPeer carol = new TestPeer(cluster, "carol", folder)) {
             alice.connect(bob);
-            Await.until(() -> bob.pool.peers().size() == 1);
+            await().until(() -> bob.pool.peers().size() == 1);
             assertThatThrownBy(() -> carol.connect(bob))
                     .isInstanceOfSatisfying(
                             PeerUnavailableException.class,
@@ -200,9 +201,9 @@ class PeerPoolLinksTest {
             alice.connect(bob);
             carol.connect(bob);
             dora.connect(bob).close(CloseReason.DONE, "only to see that three are taken");
-            Await.until(() -> bob.pool.peers().size() == 2);
+            await().until(() -> bob.pool.peers().size() == 2);
             bob.pool.find(new PeerName("alice")).orElseThrow().close(CloseReason.DONE, "to make room");
-            Await.until(() -> bob.pool.peers().size() == 1);
+            await().until(() -> bob.pool.peers().size() == 1);
             bob.connect(seed);
             assertThatThrownBy(() -> dora.connect(bob))
                     .isInstanceOfSatisfying(
@@ -221,7 +222,7 @@ class PeerPoolLinksTest {
                 TestPeer carol = new TestPeer(cluster, "carol", folder)) {
             alice.connect(bob);
             carol.connect(bob);
-            Await.until(() -> bob.pool.peers().size() == 2);
+            await().until(() -> bob.pool.peers().size() == 2);
             bob.connect(seed);
             bob.connect(other);
             assertThat(bob.pool.peers()).hasSize(4);
@@ -247,7 +248,7 @@ class PeerPoolLinksTest {
             Thread dialler = Thread.ofPlatform().start(first);
             try (Socket _ = silent.accept()) {
                 Thread waiter = Thread.ofPlatform().start(second);
-                Await.until(() -> waiter.getState() == Thread.State.TIMED_WAITING);
+                await().until(() -> waiter.getState() == Thread.State.TIMED_WAITING);
                 dialler.interrupt();
                 assertThat(second.get().name()).isEqualTo(new PeerName("bob"));
             }
@@ -265,7 +266,7 @@ class PeerPoolLinksTest {
             RecordingFollower follower = new RecordingFollower();
             alice.connect(bob).follow(source.content(), follower);
             carol.connect(bob);
-            Await.until(() -> carol.events.lines.contains("closed bob DONE"));
+            await().until(() -> carol.events.lines.contains("closed bob DONE"));
             assertThat(alice.pool.peers()).hasSize(1);
         }
     }
@@ -322,7 +323,7 @@ class PeerPoolLinksTest {
                 "test"));
         raw.send(new Ping(1)).send(new Pong(0));
         for (Frame frame = raw.next(); !frame.equals(new Pong(1)); ) frame = raw.next();
-        Await.until(() -> peer.pool.find(new PeerName(name)).isPresent());
+        await().until(() -> peer.pool.find(new PeerName(name)).isPresent());
         return raw;
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.HandSetClock;
@@ -143,7 +144,7 @@ class PrivateFramesTest {
             RecordingFollower follower = follow(secret.content(), SCOPE, TransportChoice.TCP);
 
             if (kind == Asker.READER) {
-                Await.until(() -> !follower.suggested.isEmpty());
+                await().until(() -> !follower.suggested.isEmpty());
             } else {
                 assertThat(askForEverything(secret.content(), follower)).isEqualTo(UNKNOWN);
                 assertThat(follower.suggested).isEmpty();

@@ -4,6 +4,7 @@ import static dev.fileswarm.agent.peer.transfer.TcpLanes.Direction.INBOUND;
 import static dev.fileswarm.agent.peer.transfer.TcpLanes.Direction.OUTBOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
 import java.io.IOException;
@@ -146,7 +147,7 @@ class TcpLanesTest extends LaneFixture {
     }
 
     private void awaitNoLanes() {
-        Await.until(() -> link.tcpLanes(INBOUND).isEmpty()
+        await().until(() -> link.tcpLanes(INBOUND).isEmpty()
                 && holder.linkTo("receiver").tcpLanes(OUTBOUND).isEmpty());
         assertThat(link.isOpen()).isTrue();
     }

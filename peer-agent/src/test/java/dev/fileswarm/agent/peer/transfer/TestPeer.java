@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
@@ -145,7 +147,7 @@ final class TestPeer implements AutoCloseable {
 
     /** The link to a peer, once it is open at this end. */
     PeerConnection linkTo(String other) {
-        Await.until(() -> pool.find(new PeerName(other)).isPresent());
+        await().until(() -> pool.find(new PeerName(other)).isPresent());
         return (PeerConnection) pool.find(new PeerName(other)).orElseThrow();
     }
 
@@ -153,7 +155,7 @@ final class TestPeer implements AutoCloseable {
     void openLanes(TestPeer holder, int count) {
         PeerConnection link = linkTo(holder.name);
         link.resizeLanes(count);
-        Await.until(() -> link.tcpLanes(TcpLanes.Direction.INBOUND).size() == count);
+        await().until(() -> link.tcpLanes(TcpLanes.Direction.INBOUND).size() == count);
     }
 
     void share(ContentSource source) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.peer.wire.CloseReason;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
@@ -44,9 +45,9 @@ class TornLinksTest {
                 checkers.add(new Checker(there, source, stopAfter, 2 + random.nextInt(4)));
                 RemotePeer back = bob.connect(alice);
                 checkers.add(new Checker(back, source, random.nextInt(60), 2 + random.nextInt(4)));
-                Await.until(() -> checkers.stream().anyMatch(Checker::isDone));
+                await().until(() -> checkers.stream().anyMatch(Checker::isDone));
                 (random.nextBoolean() ? there : back).close(CloseReason.DONE, "round is over");
-                Await.until(() -> alice.pool.connectionCount() == 0 && bob.pool.connectionCount() == 0);
+                await().until(() -> alice.pool.connectionCount() == 0 && bob.pool.connectionCount() == 0);
                 for (Checker checker : checkers) {
                     assertThat(checker.problems)
                             .as("seed %d, round %d", SEED, round)
@@ -57,7 +58,7 @@ class TornLinksTest {
                 }
             }
             // The last one is told by its own thread, which may be a moment behind the link's end.
-            Await.until(() -> uploads(alice, " ends ") == uploads(alice, " starts"));
+            await().until(() -> uploads(alice, " ends ") == uploads(alice, " starts"));
         }
     }
 

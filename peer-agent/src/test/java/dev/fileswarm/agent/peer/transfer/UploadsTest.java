@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.session.SessionTimes;
@@ -46,11 +47,11 @@ class UploadsTest {
             Asker first = new Asker(alice, bob, source);
             Asker second = new Asker(carol, bob, source);
             int served = first.request(0);
-            Await.until(() -> source.readers.size() == 1);
+            await().until(() -> source.readers.size() == 1);
             assertThat(second.answerTo(second.request(0))).startsWith("busy");
             source.letThrough.release(100);
             assertThat(first.follower.next()).isEqualTo("blocks " + served);
-            Await.until(() -> second.answerTo(second.request(0)).startsWith("blocks")); // once the slot is free
+            await().until(() -> second.answerTo(second.request(0)).startsWith("blocks")); // once the slot is free
         }
     }
 
@@ -65,7 +66,7 @@ class UploadsTest {
             Asker first = new Asker(alice, bob, source);
             Asker second = new Asker(carol, bob, source);
             int stalled = first.request(0);
-            Await.until(() -> source.readers.size() == 1);
+            await().until(() -> source.readers.size() == 1);
             assertThat(second.answerTo(second.request(0))).startsWith("busy");
             source.letThrough.release(100);
             assertThat(first.follower.next()).isEqualTo("blocks " + stalled);
@@ -79,9 +80,9 @@ class UploadsTest {
         Uploads uploads = new Uploads(
                 (_, _) -> source, _ -> false, gate, new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
         Thread greedy = answerAll(uploads, source, "greedy", 20);
-        Await.until(() -> source.readers.size() == 1);
+        await().until(() -> source.readers.size() == 1);
         Thread modest = answerAll(uploads, source, "modest", 1);
-        Await.until(() -> gate.waiting() == 1);
+        await().until(() -> gate.waiting() == 1);
         source.letThrough.release(100);
         greedy.join();
         modest.join();
@@ -97,9 +98,9 @@ class UploadsTest {
         HashesRequest many = new HashesRequest(
                 1, source.content(), HashesRequest.Level.BLOCKS, new ChunkIndex(0), 0, 2 * Request.MAX_BLOCKS);
         Thread curious = answerAll(uploads, "curious", List.of(new ServeJob.OfHashes(many)));
-        Await.until(() -> source.readers.size() == 1);
+        await().until(() -> source.readers.size() == 1);
         Thread modest = answerAll(uploads, source, "modest", 1);
-        Await.until(() -> source.readers.size() == 2);
+        await().until(() -> source.readers.size() == 2);
         source.letThrough.release(100);
         curious.join();
         modest.join();
@@ -117,7 +118,7 @@ class UploadsTest {
         List<Thread> curious = IntStream.range(0, 7)
                 .mapToObj(i -> answerAll(uploads, "curious" + i, List.of(new ServeJob.OfHashes(ofBlocks))))
                 .toList();
-        Await.until(() -> source.readers.size() == 1 && gate.waiting() == 6);
+        await().until(() -> source.readers.size() == 1 && gate.waiting() == 6);
         HashesRequest ofChunks =
                 new HashesRequest(1, source.content(), HashesRequest.Level.CHUNKS, new ChunkIndex(0), 0, 4);
         answerAll(uploads, "newcomer", List.of(new ServeJob.OfHashes(ofChunks))).join(); // needs them to begin
@@ -177,7 +178,7 @@ class UploadsTest {
             assertThat(bob.pool.uploadedBytes()).isEqualTo(MIB);
             alice.pool.close();
             String end = "upload to alice ends after " + MIB + ": the connection closed: this peer is shutting down";
-            Await.until(() -> bob.events.lines.contains(end));
+            await().until(() -> bob.events.lines.contains(end));
             assertThat(bob.events.lines).contains("upload to alice starts");
             assertThat(bob.pool.uploadedBytes()).isEqualTo(MIB);
         }
@@ -190,9 +191,9 @@ class UploadsTest {
                 TestPeer alice = new TestPeer(cluster, "alice", folder)) {
             bob.share(source);
             new Asker(alice, bob, source).request(0);
-            Await.until(() -> source.readers.size() == 1);
+            await().until(() -> source.readers.size() == 1);
             alice.pool.close();
-            Await.until(() -> bob.pool.connectionCount() == 0);
+            await().until(() -> bob.pool.connectionCount() == 0);
 
             source.letThrough.release(100);
             source.readers.getFirst().join();
@@ -221,8 +222,8 @@ class UploadsTest {
             Asker asker = new Asker(alice, bob, source);
             assertThat(asker.answerTo(asker.request(0))).startsWith("blocks");
             asker.remote.unfollow(source.content(), wish);
-            Await.until(() -> bob.events.lines.contains("upload to alice ends after " + MIB / 4 + ": " + heard));
-            Await.until(() -> doubts.get() == (wish == Follow.Wish.BAD_DATA ? 1 : 0));
+            await().until(() -> bob.events.lines.contains("upload to alice ends after " + MIB / 4 + ": " + heard));
+            await().until(() -> doubts.get() == (wish == Follow.Wish.BAD_DATA ? 1 : 0));
         }
     }
 
@@ -243,7 +244,7 @@ class UploadsTest {
             assertThat(asker.answerTo(asker.request(1))).endsWith("FILE_CHANGED");
             asker.remote.unfollow(source.content(), Follow.Wish.DONE);
             String end = "upload to alice ends after " + MIB / 4 + ": this machine refused the remaining requests";
-            Await.until(() -> bob.events.lines.contains(end));
+            await().until(() -> bob.events.lines.contains(end));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.peer.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.HandSetClock;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
@@ -25,7 +25,7 @@ class TrafficTest {
             return null;
         });
         Thread reader = Thread.ofVirtual().start(turn);
-        Await.until(() -> LockSupport.getBlocker(reader) == down);
+        await().until(() -> LockSupport.getBlocker(reader) == down);
 
         down.limitBytesPerSecond(bytesPerSecond);
 

@@ -1,8 +1,9 @@
 package dev.fileswarm.agent.sharing.bucket;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.time.HandSetClock;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.sharing.s3.MemoryObjectStore;
 import dev.fileswarm.agent.sharing.s3.ObjectStore;
 import java.time.Duration;
@@ -22,7 +23,7 @@ class WriteLeaseTest {
                 Duration.ofMillis(10))) {
             WriteLease.Term term = lease.acquire();
 
-            Await.until(() -> writes.get() > 3);
+            await().until(() -> writes.get() > 3);
 
             term.require();
         }

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.sharing.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TestSigner;
@@ -41,10 +41,10 @@ class InboxKeeperTest {
             try (InboxKeeper inbox = new InboxKeeper(client.people(), catalogue, notices, log, blocks)) {
                 inbox.start();
                 inbox.wake();
-                Await.until(() -> !failsOnce.get());
+                await().until(() -> !failsOnce.get());
                 inbox.wake();
 
-                Await.until(() -> tracker.people.waiting("ben") == 0);
+                await().until(() -> tracker.people.waiting("ben") == 0);
                 assertThat(notices.unread()).hasSize(1);
             }
         }

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.sharing.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
 import dev.fileswarm.agent.service.event.NoticeListener;
@@ -88,7 +88,7 @@ class NoticesTest {
 
         assertThat(catalogue.values("notice/")).isEmpty();
         assertThat(notices.unread()).extracting(NoticeEntry::notice).containsExactly(started);
-        Await.until(() -> catalogue.values("notice/").size() == 1);
+        await().until(() -> catalogue.values("notice/").size() == 1);
     }
 
     @Test

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.sharing.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.event.FeedEvent;
@@ -75,7 +75,7 @@ class TableKeeperTest {
     }
 
     private void awaitReads(int count) {
-        Await.until(() ->
+        await().until(() ->
                 tracker.requests().stream().filter("GET /api/v1/offers"::equals).count() == count);
     }
 
@@ -90,7 +90,7 @@ class TableKeeperTest {
     private void hearOf(FeedEvent event) {
         minutesPass();
         keeper.on(event);
-        Await.until(() -> keeper.table().seenAt().equals(clock.now()));
+        await().until(() -> keeper.table().seenAt().equals(clock.now()));
     }
 
     @Test
@@ -129,7 +129,7 @@ class TableKeeperTest {
         tracker.away(false);
         keeper.versionIs(1);
         awaitReads(2);
-        Await.until(() -> keeper.table().current());
+        await().until(() -> keeper.table().current());
     }
 
     @Test
@@ -151,14 +151,14 @@ class TableKeeperTest {
     @Test
     void the_file_is_written_when_the_table_has_changed_and_at_the_end() {
         String first = clock.now().toString();
-        Await.until(() -> writtenAsOf().equals(first));
+        await().until(() -> writtenAsOf().equals(first));
         hearOf(new FeedEvent.MessageWaiting());
         hearOf(new FeedEvent.MessageWaiting()); // so that all that the first led to is done
         assertThat(writtenAsOf()).isEqualTo(first);
 
         hearOf(SOMETHING_ELSE);
         String changed = clock.now().toString();
-        Await.until(() -> writtenAsOf().equals(changed));
+        await().until(() -> writtenAsOf().equals(changed));
 
         hearOf(new FeedEvent.MessageWaiting());
         keeper.close();
@@ -167,7 +167,7 @@ class TableKeeperTest {
 
     @Test
     void a_deleted_home_is_not_created_again() throws IOException {
-        Await.until(() -> writtenAsOf().equals(clock.now().toString()));
+        await().until(() -> writtenAsOf().equals(clock.now().toString()));
         Files.delete(folder.resolve(TableFile.FILE_NAME));
         Files.delete(folder);
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.swarm.serve;
 
-import dev.fileswarm.agent.peer.transfer.Await;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class FolderWatchTest {
 
         try (FolderWatch _ =
                 FolderWatch.start(folder, Map::of, Duration.ofMillis(10), Duration.ofMillis(100), listener)) {
-            Await.until(() -> calls.get() > 1);
+            await().until(() -> calls.get() > 1);
         }
     }
 }

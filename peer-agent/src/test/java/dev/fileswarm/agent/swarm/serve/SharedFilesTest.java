@@ -2,6 +2,7 @@ package dev.fileswarm.agent.swarm.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -9,7 +10,6 @@ import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SharedEntry;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
@@ -179,7 +179,7 @@ class SharedFilesTest {
         Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(100)));
 
         assertThatThrownBy(() -> requireServes(source)).isInstanceOf(FileInDoubtException.class);
-        Await.until(() -> serves(content.id()));
+        await().until(() -> serves(content.id()));
 
         assertThat(heard.take()).as("withdrawn").isEmpty();
         assertThat(sharedFiles.list())
@@ -198,7 +198,7 @@ class SharedFilesTest {
 
         sharedFiles.recheck();
 
-        Await.until(() -> sharedFiles.list().stream().allMatch(entry -> serves(entry.content())));
+        await().until(() -> sharedFiles.list().stream().allMatch(entry -> serves(entry.content())));
         assertThat(heard.take()).isEmpty();
     }
 
@@ -368,7 +368,7 @@ class SharedFilesTest {
 
         sharedFiles.recheck();
 
-        Await.until(() -> serves(content.id()));
+        await().until(() -> serves(content.id()));
     }
 
     @Test
@@ -550,6 +550,6 @@ class SharedFilesTest {
         doubted.touched(sharedFiles.add(file));
         doubted.touched(sharedFiles.add(TestContent.standard(10).writeTo(folder.resolve("second"))));
 
-        Await.until(() -> reads.get() == 2);
+        await().until(() -> reads.get() == 2);
     }
 }

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.swarm.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.SmallDisk;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
@@ -214,7 +214,7 @@ class SharedFolderTest {
                 assertThat(why).hasMessageContaining("no space left");
                 refused.add(file.getFileName().toString());
             })) {
-                Await.until(() -> refused.contains("file7") && refused.contains("file19"));
+                await().until(() -> refused.contains("file7") && refused.contains("file19"));
                 Files.delete(filler);
                 for (int i = 0; i < 20; i++) heard.await("offered file" + i + " ");
                 assertThat(shared).isNotNull();
@@ -238,7 +238,7 @@ class SharedFolderTest {
             public void deleted(Path file) {}
         };
         try (FolderWatch watch = FolderWatch.start(folder, Map::of, QUIET, Duration.ofMinutes(5), failing)) {
-            Await.until(() -> settled.size() == 5);
+            await().until(() -> settled.size() == 5);
             assertThat(watch).isNotNull();
         }
     }

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.tracker.presence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TestSigner;
@@ -42,7 +42,7 @@ class FailingLoopsTest {
         TrackerLoop loop = new TrackerLoop("failing rounds", Duration.ofDays(1), new Semaphore(0), this::failOnce);
         loop.start();
         try {
-            Await.until(() -> calls.get() == 2);
+            await().until(() -> calls.get() == 2);
         } finally {
             loop.stop();
         }
@@ -53,10 +53,10 @@ class FailingLoopsTest {
         Presence.Identity identity =
                 new Presence.Identity(ALICE, TestSigner.fresh(), SignOn.ListenPorts.NONE, List::of, null);
         try (Presence presence = Presence.start(client, identity, 1, failingListener())) {
-            Await.until(() -> calls.get() > 0);
+            await().until(() -> calls.get() > 0);
             presence.check();
 
-            Await.until(() -> calls.get() > 1);
+            await().until(() -> calls.get() > 1);
         }
     }
 
@@ -75,10 +75,10 @@ class FailingLoopsTest {
         try (EventFeed feed = EventFeed.start(client)) {
             feed.listen(_ -> failOnce());
             feed.wake();
-            Await.until(() -> calls.get() > 0);
+            await().until(() -> calls.get() > 0);
             tracker.emitOnline("bob");
 
-            Await.until(() -> calls.get() > 1);
+            await().until(() -> calls.get() > 1);
         }
     }
 

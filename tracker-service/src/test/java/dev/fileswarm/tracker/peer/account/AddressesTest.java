@@ -3,11 +3,11 @@ package dev.fileswarm.tracker.peer.account;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.ClosedPort;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
@@ -247,9 +247,8 @@ class AddressesTest {
     void an_address_of_each_kind_is_kept() {
         TestPeer ann = TestPeer.registered(api(), TestPeer.freshName("ann"));
         hostAfterHeartbeat(ann, TestTracker.sharedSibling().api(), "2001:db8::7");
-        Await.until(
-                "the address that another tracker saw is known here",
-                () -> hosts(ann).equals(List.of("127.0.0.1", "2001:db8::7")));
+        await("the address that another tracker saw is known here")
+                .until(() -> hosts(ann).equals(List.of("127.0.0.1", "2001:db8::7")));
     }
 
     private static List<String> hosts(TestPeer peer) {
@@ -345,7 +344,7 @@ class AddressesTest {
         @Override
         public void close() throws IOException {
             server.close();
-            Await.until("the listener has ended", () -> !accepting.isAlive());
+            await("the listener has ended").until(() -> !accepting.isAlive());
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.peer.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.tracker.Api;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.TestInvitation;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
@@ -34,9 +34,8 @@ class EphemeralSubscribersTest {
 
             Sweeps.runFor(Presence.LEASE.plusSeconds(5), tracker);
             assertThat(totals(rollout)).containsExactly("1", "1", "failed");
-            Await.until(
-                    "the metrics drop the lost canary",
-                    () -> new Api(tracker.managementUrl())
+            await("the metrics drop the lost canary")
+                    .until(() -> new Api(tracker.managementUrl())
                             .get("/actuator/prometheus")
                             .response()
                             .body()

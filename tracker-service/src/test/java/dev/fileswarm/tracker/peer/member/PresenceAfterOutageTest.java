@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.peer.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.tracker.Await;
 import dev.fileswarm.tracker.Relay;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
@@ -54,9 +54,8 @@ class PresenceAfterOutageTest {
         tracker.api().get("/api/v1/peers").isProblem(503, "store-unavailable");
         tracker.clock().advance(length);
         network.mend();
-        Await.until(
-                "the store responds again",
-                () -> tracker.api().get("/api/v1/peers").status() == 200);
+        await("the store responds again")
+                .until(() -> tracker.api().get("/api/v1/peers").status() == 200);
     }
 
     private static InetSocketAddress addressOf(EmbeddedStore store) {

@@ -2,9 +2,9 @@ package dev.fileswarm.agent.cli.command.account;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -246,12 +246,12 @@ class JoinCommandTest {
         fileswarm.run("join", url() + "#" + fingerprint + "." + SECRET, "--name", "alice");
         Thread agent = Thread.ofVirtual().start(() -> fileswarm.run("peer"));
         try {
-            Await.until(() -> fileswarm.run("status").out().contains("alice at " + url() + ": connected"));
+            await().until(() -> fileswarm.run("status").out().contains("alice at " + url() + ": connected"));
 
             fileswarm.run("join", tracker.url() + "#." + SECRET);
             https.close();
 
-            Await.until(() -> fileswarm.run("status").out().contains("alice at " + tracker.url() + ": connected"));
+            await().until(() -> fileswarm.run("status").out().contains("alice at " + tracker.url() + ": connected"));
         } finally {
             fileswarm.run("stop");
             agent.join();

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class JoinThenTest {
         assertThat(anna.run("join", tracker.url(), "--name", "anna").status()).isZero();
         Thread peer = Thread.ofVirtual().start(() -> anna.run("peer", "--bind", "127.0.0.1"));
         try {
-            Await.until(() -> anna.run("status").out().contains("connected"));
+            await().until(() -> anna.run("status").out().contains("connected"));
             assertThat(anna.run("offer", file.toString()).status()).isZero();
 
             var ran = ben.run("join", tracker.url(), "get", "a.log", "-o", "-");

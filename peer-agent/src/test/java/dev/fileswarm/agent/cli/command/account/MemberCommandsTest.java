@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import mockwebserver3.MockResponse;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -161,9 +161,9 @@ class MemberCommandsTest {
     }
 
     private static void await(Supplier<String> shown, String expected) {
-        long endNanos = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (!shown.get().contains(expected) && System.nanoTime() < endNanos) LockSupport.parkNanos(20_000_000);
-        assertThat(shown.get()).contains(expected);
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(shown.get()).contains(expected));
     }
 
     @ParameterizedTest

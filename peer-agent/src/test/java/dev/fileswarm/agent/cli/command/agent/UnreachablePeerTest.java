@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
@@ -101,12 +101,12 @@ class UnreachablePeerTest {
         CommandLineRunner anna = homes.registered("anna");
         Thread agent = Thread.startVirtualThread(() -> anna.run("peer"));
         try {
-            Await.until(() -> !tracker.peer("anna").extraAddresses.isEmpty());
+            await().until(() -> !tracker.peer("anna").extraAddresses.isEmpty());
             assertThat(tracker.peer("anna").extraAddresses)
                     .extracting(InetAddress::ofLiteral)
                     .contains(MachineAddresses.routable().getFirst());
         } finally {
-            Await.until(() -> anna.run("stop", "--json").out().contains("\"stopped\":true"));
+            await().until(() -> anna.run("stop", "--json").out().contains("\"stopped\":true"));
             agent.join();
         }
     }
@@ -140,7 +140,7 @@ class UnreachablePeerTest {
         AgentHomes.succeed(anna, "offer", file().toString());
         AgentHomes.succeed(anna, "stop");
 
-        Await.until(() -> anna.run("doctor").out().contains("WRONG ports      the agent is not running"));
+        await().until(() -> anna.run("doctor").out().contains("WRONG ports      the agent is not running"));
     }
 
     @ParameterizedTest

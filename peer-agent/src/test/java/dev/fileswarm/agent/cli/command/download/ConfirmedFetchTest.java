@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,8 +33,8 @@ class ConfirmedFetchTest {
         CommandLineRunner anna = runner("anna");
         assertThat(anna.run("register", "anna").status()).isZero();
         peer = Thread.ofVirtual().start(() -> anna.run("peer", "anna"));
-        Await.until(() -> Files.exists(folder.resolve("anna").resolve("agent.json")));
-        Await.until(() -> anna.run("offer", file.toString()).status() == 0); // not before it is signed in
+        await().until(() -> Files.exists(folder.resolve("anna").resolve("agent.json")));
+        await().until(() -> anna.run("offer", file.toString()).status() == 0); // not before it is signed in
         assertThat(runner("ben").run("register", "ben").status()).isZero();
     }
 

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -243,7 +243,7 @@ class GetCommandTest {
         FutureTask<CommandLineRunner.Ran> get = new FutureTask<>(() -> get("a.csv", "gone.bin", "b.csv"));
         Thread.startVirtualThread(get);
 
-        Await.until(() -> Files.exists(out.resolve("b.csv")));
+        await().until(() -> Files.exists(out.resolve("b.csv")));
         offer("gone.bin", "gone");
 
         assertThat(get.get().status()).as(get.get().err()).isZero();

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.cli.command.download;
 
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class SubscriptionDownloadsTest {
     void why_gives_the_reason_of_a_failed_subscription() throws Exception {
         try (SmallDisk _ = SmallDisk.mount(disk, 1_024)) {
             subscribe();
-            Await.until(() -> ben.run("subscriptions").out().contains("failed"));
+            await().until(() -> ben.run("subscriptions").out().contains("failed"));
 
             assertThat(terminal.run("why").out())
                     .contains("anna/model", "v1 has failed", "not enough space")
@@ -86,7 +86,7 @@ class SubscriptionDownloadsTest {
     void a_download_without_a_source_is_explained() {
         startSlowDownload();
         succeed(anna, "stop");
-        Await.until(() -> ben.run("subscriptions").out().contains("waiting"));
+        await().until(() -> ben.run("subscriptions").out().contains("waiting"));
 
         assertThat(ben.run("why").err()).contains("v1 is pending: ").doesNotContain("waiting for v1");
     }
@@ -97,7 +97,7 @@ class SubscriptionDownloadsTest {
         succeed(ben, "stop");
         succeed(anna, "limit", "--up", "off");
         homes.start(ben, "ben");
-        Await.until(() -> Files.exists(disk.resolve("model/current")));
+        await().until(() -> Files.exists(disk.resolve("model/current")));
 
         assertThat(ben.run("downloads").out()).isEqualTo("no downloads\n");
     }
@@ -105,7 +105,7 @@ class SubscriptionDownloadsTest {
     private void startSlowDownload() {
         succeed(anna, "limit", "--up", "100KB/s");
         subscribe();
-        Await.until(() -> ben.run("downloads").out().matches("(?s).* [1-9]\\d? %.*"));
+        await().until(() -> ben.run("downloads").out().matches("(?s).* [1-9]\\d? %.*"));
     }
 
     private void subscribe() {

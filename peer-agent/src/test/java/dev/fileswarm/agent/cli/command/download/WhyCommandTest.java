@@ -3,11 +3,11 @@ package dev.fileswarm.agent.cli.command.download;
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static dev.fileswarm.protocol.content.ChunkLayout.BLOCK_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,8 +51,8 @@ class WhyCommandTest {
 
         fetch();
 
-        Await.until(() -> why().contains("the link to anna, which alone has what is missing"));
-        Await.until(() -> ben.run("why")
+        await().until(() -> why().contains("the link to anna, which alone has what is missing"));
+        await().until(() -> ben.run("why")
                 .err()
                 .contains("the network or the sender; check for an upload limit on anna: fileswarm limit"));
     }
@@ -64,7 +64,7 @@ class WhyCommandTest {
 
         fetch();
 
-        Await.until(() -> why().contains("your limit: 16 kB/s") && bytes(ben, "down") > 2 * BLOCK_BYTES);
+        await().until(() -> why().contains("your limit: 16 kB/s") && bytes(ben, "down") > 2 * BLOCK_BYTES);
         long sentBytes = bytes(anna, "up");
         long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
         assertThat(sentBytes).isLessThan((seconds + 4) * BLOCK_BYTES);

@@ -1,19 +1,19 @@
 package dev.fileswarm.agent.cli.command.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -139,7 +139,7 @@ class PeopleCommandsTest {
             process.write(new byte[6_000_000]);
 
             bob.run("message", "anna", "something", "to", "log");
-            Await.until(() -> log.toFile().length() == 0);
+            await().until(() -> log.toFile().length() == 0);
             process.write('a');
         }
         assertThat(log).hasContent("a");
@@ -158,25 +158,18 @@ class PeopleCommandsTest {
         CommandLineRunner own = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
         agents.add(Thread.startVirtualThread(() -> own.run("peer", name, "--bind", "127.0.0.1")));
         Path file = runner.home().resolve(LocalApiAddress.FILE_NAME);
-        long endNanos = System.nanoTime() + 30_000_000_000L;
-        while (LocalApiAddress.read(file).isEmpty()
-                || runner.run("status").out().isEmpty()
-                || !runner.run("status").out().contains("connected")) {
-            if (System.nanoTime() > endNanos) throw new AssertionError("the agent of " + name + " does not start");
-            LockSupport.parkNanos(20_000_000);
-        }
+        await("the agent of " + name)
+                .until(() -> LocalApiAddress.read(file).isPresent()
+                        && runner.run("status").out().contains("connected"));
         return runner;
     }
 
     /** Reads the inbox until something is there. */
     private static String inbox(CommandLineRunner whose, String awaited) {
         StringBuilder read = new StringBuilder();
-        long endNanos = System.nanoTime() + 20_000_000_000L;
-        while (!read.toString().contains(awaited)) {
-            if (System.nanoTime() > endNanos) throw new AssertionError("not in the inbox: " + awaited + "\n" + read);
-            read.append(whose.run("inbox").out());
-            LockSupport.parkNanos(20_000_000);
-        }
+        await().atMost(Duration.ofSeconds(20))
+                .untilAsserted(
+                        () -> assertThat(read.append(whose.run("inbox").out())).contains(awaited));
         return read.toString().strip();
     }
 

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.text.TextWidth;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
@@ -381,7 +381,7 @@ class RolloutCommandsTest {
     void a_file_that_changes_during_the_wait_is_named(String option, boolean isDeleted) throws Exception {
         rollouts.play(Step.of("released", "web downloading"));
         Future<Ran> waiting = inBackground("push SOURCE NAME --json " + option);
-        Await.until(rollouts::isPlayed);
+        await().until(rollouts::isPlayed);
 
         if (isDeleted) Files.delete(source.resolve("weights"));
         else Files.writeString(source.resolve("weights"), "rebuilt");
@@ -399,7 +399,7 @@ class RolloutCommandsTest {
         rollouts.play(Step.of("released", "web downloading"), Step.of("released", "web downloading"));
         FutureTask<Ran> waiting = new FutureTask<>(() -> run(carla, "rollout status anna/NAME --watch"));
         Thread.startVirtualThread(waiting);
-        Await.until(rollouts::isPlayed);
+        await().until(rollouts::isPlayed);
 
         ok(carla, "stop");
         rollouts.play(Step.of("released", "web live"));
@@ -414,7 +414,7 @@ class RolloutCommandsTest {
         rollouts.play(Step.of("released", "web downloading"), Step.of("released", "web downloading"));
         FutureTask<Ran> waiting = new FutureTask<>(() -> run(pusher, "push SOURCE NAME --wait --timeout 5m --json"));
         Thread.startVirtualThread(waiting);
-        Await.until(rollouts::isPlayed);
+        await().until(rollouts::isPlayed);
 
         ok(pusher, "stop");
         rollouts.play(Step.of("released", "web live"));
@@ -510,7 +510,7 @@ class RolloutCommandsTest {
     void the_wait_ends_when_the_tag_moves_again_or_is_removed(String command, String explanation) throws Exception {
         rollouts.play(Step.of("released", "web waiting"));
         Future<Ran> waiting = inBackground("push SOURCE NAME --wait --json");
-        Await.until(rollouts::isPlayed);
+        await().until(rollouts::isPlayed);
 
         ok(anna, command);
 
@@ -521,7 +521,7 @@ class RolloutCommandsTest {
     @Test
     void wait_copies_does_not_count_the_publisher_which_serves_meanwhile() throws Exception {
         ok(anna, "push SOURCE NAME");
-        Await.until(() -> ok(anna, "versions NAME --limit 1 --json").out().contains("\"completeCopies\":1"));
+        await().until(() -> ok(anna, "versions NAME --limit 1 --json").out().contains("\"completeCopies\":1"));
         assertThat(fails("push SOURCE NAME --wait-copies 1 --timeout 0", "rollout-timeout")
                         .err())
                 .contains("is on 0 of 1 other peer");

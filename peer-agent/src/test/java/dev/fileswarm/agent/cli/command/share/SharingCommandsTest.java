@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -171,7 +171,7 @@ class SharingCommandsTest {
 
         assertThat(ben.run("shares").out()).isEqualTo("nothing is shared\n");
         assertThat(ben.home().resolveSibling("whole.txt")).hasContent("whole");
-        Await.until(() -> !anna.run("search-file", "whole.txt").out().contains("ben")
+        await().until(() -> !anna.run("search-file", "whole.txt").out().contains("ben")
                 && !anna.run("search-file", "half.txt").out().contains("ben"));
     }
 
@@ -237,7 +237,7 @@ class SharingCommandsTest {
         file("site/page", "second");
         AgentHomes.succeed(anna, "get", "dora/site", "--background"); // the upload notices the change
         StringBuilder inbox = new StringBuilder();
-        Await.until(() -> !inbox.append(terminal.run("inbox").out()).isEmpty());
+        await().until(() -> !inbox.append(terminal.run("inbox").out()).isEmpty());
 
         assertThat(inbox).contains("dora/site:v1 has changed at \"page\" (only its unchanged files");
         assertThat(terminal.run("shares").out()).contains("dora/site:v1  changed");

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.FakeTracker;
@@ -67,10 +67,10 @@ class ShellAgentTest {
         startAndFollow();
 
         assertThat(elsewhere.run("stop").out()).contains("stopped");
-        Await.until(() -> shown().contains("the agent was stopped"));
+        await().until(() -> shown().contains("the agent was stopped"));
         shell.want(true, true); // the prompt is there again
 
-        Await.until(() -> elsewhere.agents().findAny().isEmpty());
+        await().until(() -> elsewhere.agents().findAny().isEmpty());
 
         assertThat(shell.agent()).isEmpty();
     }
@@ -93,10 +93,10 @@ class ShellAgentTest {
         following.interrupt();
         following.join();
         shell.leave();
-        Await.until(() -> elsewhere.agents().findAny().isEmpty());
+        await().until(() -> elsewhere.agents().findAny().isEmpty());
 
         Thread others = Thread.ofVirtual().start(() -> elsewhere.run("peer", "anna"));
-        Await.until(() -> elsewhere.run("status").out().contains("anna at"));
+        await().until(() -> elsewhere.run("status").out().contains("anna at"));
         shell.leave();
         assertThat(invocation.agent().startedHere()).isEmpty();
         assertThat(elsewhere.run("status").out()).contains("anna at");
@@ -116,6 +116,6 @@ class ShellAgentTest {
         shell.want(true, true);
         invocation.agent().start(); // as long as that takes on a busy machine
         tracker.people.deliver("bob", "anna", "are you there?", true);
-        Await.until(() -> shown().contains("bob: are you there?"));
+        await().until(() -> shown().contains("bob: are you there?"));
     }
 }

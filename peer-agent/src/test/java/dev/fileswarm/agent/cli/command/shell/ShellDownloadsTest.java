@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.cli.command.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.shell.PipedConsole;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -66,7 +66,7 @@ class ShellDownloadsTest {
     }
 
     private static void awaitState(CommandLineRunner home, String name, String state) {
-        Await.until(() ->
+        await().until(() ->
                 home.run("downloads").out().lines().anyMatch(line -> line.contains(name) && line.contains(state)));
     }
 }

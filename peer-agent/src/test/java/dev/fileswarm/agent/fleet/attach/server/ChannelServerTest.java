@@ -2,12 +2,12 @@ package dev.fileswarm.agent.fleet.attach.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.fleet.attach.channel.MessageChannel;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.EOFException;
 import java.io.IOException;
@@ -108,7 +108,7 @@ class ChannelServerTest {
         };
 
         try (ChannelServer _ = ChannelServer.start(point, roster, afterTurn)) {
-            Await.until(() -> !failsOnce.get());
+            await().until(() -> !failsOnce.get());
 
             assertServes(point);
         }

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.gateway.http.hub;
 
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.gateway.hub.OmittedFiles;
 import dev.fileswarm.agent.gateway.hub.StandInHub;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
 import java.io.IOException;
@@ -181,7 +181,7 @@ class HubRoutesTest {
         } finally {
             homes.tracker().rollouts.play(Step.of("released"));
         }
-        Await.until(() -> get(careful + "/anna/staged/resolve/main/w").body().equals("two"));
+        await().until(() -> get(careful + "/anna/staged/resolve/main/w").body().equals("two"));
     }
 
     @Test
@@ -204,7 +204,7 @@ class HubRoutesTest {
         miss("RevisionNotFound", files + first.substring(0, 39) + "2/w");
 
         succeed(anna, "tag", "tagged:v2", "main");
-        Await.until(() -> sha(api).equals(second));
+        await().until(() -> sha(api).equals(second));
         assertThat(json(api + "/refs").findValuesAsString("ref"))
                 .containsExactlyInAnyOrder("refs/heads/main", "refs/tags/beta", "refs/tags/latest");
     }
@@ -356,12 +356,12 @@ class HubRoutesTest {
 
         String advice = miss("EntryNotFound", files + "main/model.bin").replaceFirst(".*: fileswarm ", "");
         succeed(anna, advice.split(" "));
-        Await.until(() -> !sha(api).equals(part));
+        await().until(() -> !sha(api).equals(part));
         assertThat(paths(api + "/tree/main")).containsExactly("config.json", "model.bin");
         assertThat(paths(api + "/tree/" + part)).containsExactly("config.json");
 
         succeed(anna, "import", "hf://org/part");
-        Await.until(() -> sha(api).equals(commit));
+        await().until(() -> sha(api).equals(commit));
     }
 
     @Test
@@ -406,7 +406,7 @@ class HubRoutesTest {
             return FakeTracker.problem(500, "internal", "down");
         });
         try {
-            Await.until(() -> {
+            await().until(() -> {
                 assertThat(get(url).body()).isEqualTo("one");
                 return refused.get() > 0;
             });

@@ -2,11 +2,11 @@ package dev.fileswarm.agent.peer.transport.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transport.Link;
 import dev.fileswarm.agent.peer.transport.Listener;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
@@ -98,12 +98,12 @@ class AddressLimitTest {
                 List<Link> links = new ArrayList<>();
                 for (int i = 0; i < 3; i++) links.add(transport.dial(address));
                 opened.addAll(links);
-                Await.until(() -> accepted.get() == 3);
+                await().until(() -> accepted.get() == 3);
 
                 assertThatThrownBy(() -> transport.dial(address)).isInstanceOf(IOException.class);
 
                 links.getFirst().close();
-                Await.until(() -> succeeds(() -> opened.add(transport.dial(address))));
+                await().until(() -> succeeds(() -> opened.add(transport.dial(address))));
             } finally {
                 for (AutoCloseable one : opened) one.close();
             }

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.peer.transport.udp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -64,7 +64,7 @@ class EarlyDatagramsTest {
             pair.awaitOpen();
 
             // Compares bytes, because a sender skips packet numbers at random, and those count as missed packets.
-            Await.until(() -> pair.takerTraffic.down().totalBytes()
+            await().until(() -> pair.takerTraffic.down().totalBytes()
                     == pair.giverTraffic.up().totalBytes());
         }
     }

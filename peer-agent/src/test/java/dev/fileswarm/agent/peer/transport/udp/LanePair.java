@@ -1,8 +1,9 @@
 package dev.fileswarm.agent.peer.transport.udp;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.fileswarm.agent.base.model.PeerAddress;
 import dev.fileswarm.agent.base.time.Clock;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.transport.Lane;
 import dev.fileswarm.agent.peer.transport.LaneListener;
 import dev.fileswarm.agent.peer.transport.Lanes;
@@ -37,7 +38,7 @@ final class LanePair implements AutoCloseable {
         byte[] material = material();
         giverId = ByteBuffer.wrap(material).getLong(Sealing.KEY_BYTES + Sealing.NONCE_BYTES);
         giver = giverTransport.open(material, true, addressOf(takerTransport), new Listener());
-        if (isTakerLate) Await.until(takerTransport::hasHeardEarly);
+        if (isTakerLate) await().until(takerTransport::hasHeardEarly);
         taker = takerTransport.open(material, false, addressOf(giverTransport), new Listener());
     }
 

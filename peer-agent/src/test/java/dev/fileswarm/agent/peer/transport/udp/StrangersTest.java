@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.peer.transport.udp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Frame;
 import java.io.IOException;
@@ -36,7 +36,7 @@ class StrangersTest {
             Thread flood = Thread.ofPlatform().start(() -> flood(pair));
             Thread giver = Thread.ofVirtual().start(() -> give(pair));
             take(pair);
-            Await.until(() -> strange.get() >= LEAST_STRANGE);
+            await().until(() -> strange.get() >= LEAST_STRANGE);
             isOver.set(true);
             flood.join();
             giver.join();

@@ -2,12 +2,12 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.peer.transfer.Await;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
@@ -97,38 +97,38 @@ class UnfinishedFilesTest {
     @Test
     void files_are_checked_one_after_the_other() throws Exception {
         Check first = new Check("first.mkv", false);
-        Await.until(() -> first.bytes > 0);
+        await().until(() -> first.bytes > 0);
         Check second = new Check("second.mkv", false);
-        Await.until(() -> second.isWaiting);
+        await().until(() -> second.isWaiting);
         assertThat(second.bytes).isZero();
 
         first.isGivenUp = true;
 
-        Await.until(() -> second.bytes > 0);
+        await().until(() -> second.bytes > 0);
     }
 
     @Test
     void a_file_that_somebody_waits_for_is_checked_before_others() throws Exception {
         Check left = new Check("left.mkv", false);
-        Await.until(() -> left.bytes > 0);
+        await().until(() -> left.bytes > 0);
 
         Check awaited = new Check("awaited.mkv", true);
-        Await.until(() -> awaited.bytes > 0 && left.isWaiting);
+        await().until(() -> awaited.bytes > 0 && left.isWaiting);
 
         awaited.isGivenUp = true;
-        Await.until(() -> !left.isWaiting);
+        await().until(() -> !left.isWaiting);
     }
 
     @Test
     void a_file_that_somebody_begins_to_wait_for_is_checked_before_others() throws Exception {
         Check left = new Check("left.mkv", false);
-        Await.until(() -> left.bytes > 0);
+        await().until(() -> left.bytes > 0);
         Check asked = new Check("asked.mkv", false);
-        Await.until(() -> asked.isWaiting);
+        await().until(() -> asked.isWaiting);
 
         unfinished.awaited(asked.request);
 
-        Await.until(() -> asked.bytes > 0 && left.isWaiting);
+        await().until(() -> asked.bytes > 0 && left.isWaiting);
     }
 
     @Test
@@ -139,7 +139,7 @@ class UnfinishedFilesTest {
         PartFile part = unfinished.open(request, PartOpener.ofFile(request), true, event -> {});
         part.manifest(film.manifest());
         Path away = Files.move(part.partPath(), folder.resolve("away"));
-        Await.until(() -> isRefused(part, film));
+        await().until(() -> isRefused(part, film));
         Files.write(away, new byte[300_000], StandardOpenOption.WRITE); // it had not kept what came
         Files.move(away, part.partPath());
         unfinished.release(part);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
-import dev.fileswarm.agent.peer.transfer.Await;
+import static org.awaitility.Awaitility.await;
+
 import dev.fileswarm.agent.peer.transfer.RemotePeer;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
@@ -30,6 +31,6 @@ class ErrandsTest {
             throw new StackOverflowError();
         });
 
-        Await.until(() -> events.contains(new DownloadEvent.Ended(Errands.INTERNAL)));
+        await().until(() -> events.contains(new DownloadEvent.Ended(Errands.INTERNAL)));
     }
 }

@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.HandSetClock;
-import dev.fileswarm.agent.peer.transfer.Await;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ class WriteBehindTest {
                 ended.add(data.getInt(0));
             });
         }
-        Await.until(() -> !behind.isBusy());
+        await().until(() -> !behind.isBusy());
 
         assertThat(ended).containsExactly(0, 2, 3);
     }
@@ -133,7 +133,7 @@ class WriteBehindTest {
                 put.incrementAndGet();
             }
         });
-        Await.until(() -> LockSupport.getBlocker(reader) instanceof Condition);
+        await().until(() -> LockSupport.getBlocker(reader) instanceof Condition);
         return reader;
     }
 
