@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker.offer;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import java.util.Base64;
@@ -27,6 +28,7 @@ public record Announcement(ContentId content, String map, Boolean complete, Bool
     }
 
     /** Whether some of the chunks are held and some are not. */
+    @JsonIgnore
     public boolean isPart() {
         return map != null;
     }
