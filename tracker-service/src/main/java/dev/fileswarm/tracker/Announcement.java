@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.install.InstallLine;
 import java.io.PrintStream;
@@ -29,7 +30,6 @@ record Announcement(
         @Nullable String joinSecret,
         List<HostAddresses.Address> addresses,
         boolean servesAgent) {
-    private static final String JOIN_LINK_FILE = "join-link";
 
     /** Prints the banner. Piped output has exactly one join link, so further lines with a link go to standard error then. */
     void print(PrintStream out, PrintStream err, boolean terminal) {
@@ -60,8 +60,8 @@ record Announcement(
     /** Returns where the lines are. A full disk is no reason to stop a tracker that has started. */
     private static String keep(List<String> lines, DataFolder folder) {
         try {
-            folder.writeSecret(JOIN_LINK_FILE, String.join("\n", lines) + "\n");
-            return "kept in " + folder.file(JOIN_LINK_FILE);
+            folder.writeSecret(TrackerFile.JOIN_LINK, String.join("\n", lines) + "\n");
+            return "kept in " + folder.file(TrackerFile.JOIN_LINK);
         } catch (StartFailure e) {
             return "not shown here; " + e.getMessage();
         }
@@ -102,7 +102,7 @@ record Announcement(
         String local = urlAt(options.bind().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : options.bind());
         String pin = fingerprint == null ? "" : "#" + fingerprint;
         try {
-            folder.writeSecret("addresses", local + pin + "\n" + publicUrl() + pin + "\n");
+            folder.writeSecret(TrackerFile.ADDRESSES, local + pin + "\n" + publicUrl() + pin + "\n");
         } catch (StartFailure e) {
             LoggerFactory.getLogger(Announcement.class).warn("fileswarm admin may need --tracker: {}", e.getMessage());
         }
@@ -177,7 +177,7 @@ record Announcement(
 
     /** People copy the join link from a terminal to pass it on, so the token is never shown beside it there. */
     private String operatorToken(boolean terminal) {
-        Path file = data.resolve(OperatorToken.FILE);
+        Path file = TrackerFile.OPERATOR_TOKEN.in(data);
         return operator.justMade() && !terminal
                 ? "token " + operator.text() + ", kept in " + file
                 : "token kept in " + file;

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import com.mongodb.MongoException;
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.audit.AuditLog;
 import dev.fileswarm.tracker.backup.BackupFile;
 import dev.fileswarm.tracker.backup.BackupFolder;
@@ -29,8 +30,8 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
-    private static final List<String> SECRETS =
-            List.of(OperatorToken.FILE, ServerCertificate.KEY_FILE, ServerCertificate.CERTIFICATE_FILE);
+    private static final List<TrackerFile> SECRETS =
+            List.of(TrackerFile.OPERATOR_TOKEN, TrackerFile.PRIVATE_KEY, TrackerFile.CERTIFICATE);
 
     private final DataFolder data;
     private final StoreFiles embedded;
@@ -74,14 +75,14 @@ final class Backups {
     }
 
     private void copyFiles(BackupWriter backup) {
-        if (data.readSecret(OperatorToken.FILE) == null)
+        if (data.readSecret(TrackerFile.OPERATOR_TOKEN) == null)
             LOG.warn(
                     "No tracker has run in {}, so the backup has no TLS key. Name the tracker's folder with --data.",
                     data.path());
-        for (String name :
-                Stream.concat(SECRETS.stream(), Stream.of(LastStart.FILE)).toList()) {
+        for (TrackerFile name : Stream.concat(SECRETS.stream(), Stream.of(TrackerFile.LAST_START))
+                .toList()) {
             String text = data.readSecret(name);
-            if (text != null) backup.addFile(name, text);
+            if (text != null) backup.addFile(name.relativePath(), text);
         }
     }
 
@@ -131,16 +132,17 @@ final class Backups {
 
     /** A folder of the same cluster keeps its secrets, since they may have been replaced after the backup. */
     private void restoreFiles(BackupFile backup, boolean isSameCluster) {
-        for (String name : SECRETS) {
+        for (TrackerFile name : SECRETS) {
             String present = data.readSecret(name);
-            String saved = backup.file(name).orElse(null);
+            String saved = backup.file(name.relativePath()).orElse(null);
             if (saved == null || saved.equals(present) || (present != null && isSameCluster)) continue;
-            if (present != null) data.writeSecret(name + ".former", present + "\n");
+            if (present != null) data.writeFormerSecret(name, present + "\n");
             data.writeSecret(name, saved + "\n");
         }
         if (LastStart.in(data).cluster().isPresent()) return;
-        Optional<String> tlsKey =
-                backup.file(LastStart.FILE).map(LastStart::parse).flatMap(LastStart::tlsKey);
+        Optional<String> tlsKey = backup.file(TrackerFile.LAST_START.relativePath())
+                .map(LastStart::parse)
+                .flatMap(LastStart::tlsKey);
         new LastStart(Optional.of(backup.cluster()), tlsKey, Optional.empty()).writeTo(data);
     }
 

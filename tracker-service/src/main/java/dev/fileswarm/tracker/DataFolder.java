@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.protocol.TrackerFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -55,7 +56,7 @@ record DataFolder(Path path) {
 
     /** Whether the folder's owner has run a tracker or a store in it. Any other folder may be shared on purpose. */
     private static boolean hasOwnData(Path path) throws IOException {
-        Path token = path.resolve(OperatorToken.FILE);
+        Path token = TrackerFile.OPERATOR_TOKEN.in(path);
         Path kept = Files.exists(token) ? token : new DataFolder(path).store();
         return Files.exists(kept)
                 && Files.getOwner(kept, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(path));
@@ -71,17 +72,17 @@ record DataFolder(Path path) {
                     + path.resolve("tracker"));
     }
 
-    Path file(String name) {
-        return path.resolve(name);
+    Path file(TrackerFile name) {
+        return name.in(path);
     }
 
     /** Of the embedded store. */
     Path store() {
-        return path.resolve("store");
+        return file(TrackerFile.STORE);
     }
 
     /** Null when there is no such file. */
-    String readSecret(String name) {
+    String readSecret(TrackerFile name) {
         try {
             Path file = file(name);
             return Files.exists(file) ? Files.readString(file).strip() : null;
@@ -91,8 +92,17 @@ record DataFolder(Path path) {
     }
 
     /** Whole or not at all, and readable by this user alone from its first moment. */
-    void writeSecret(String name, String text) {
-        Path unfinished = file(name + ".new");
+    void writeSecret(TrackerFile name, String text) {
+        write(file(name), text);
+    }
+
+    /** Keeps a secret that is about to be replaced. */
+    void writeFormerSecret(TrackerFile name, String text) {
+        write(Path.of(file(name) + TrackerFile.FORMER_SUFFIX), text);
+    }
+
+    private static void write(Path file, String text) {
+        Path unfinished = Path.of(file + TrackerFile.NEW_SUFFIX);
         try {
             Files.deleteIfExists(unfinished);
             Files.createFile(
@@ -101,9 +111,9 @@ record DataFolder(Path path) {
                 channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
                 channel.force(true);
             }
-            Files.move(unfinished, file(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw StartFailure.failed("cannot write " + file(name) + ": " + StartFailures.reason(e), e);
+            throw StartFailure.failed("cannot write " + file + ": " + StartFailures.reason(e), e);
         }
     }
 }

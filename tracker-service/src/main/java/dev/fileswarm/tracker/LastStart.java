@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.protocol.TrackerFile;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -14,12 +15,11 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 record LastStart(Optional<String> cluster, Optional<String> tlsKey, Optional<String> operatorTokenId) {
-    static final String FILE = "last-start";
 
     private static final Logger LOG = LoggerFactory.getLogger(LastStart.class);
 
     static LastStart in(DataFolder data) {
-        return parse(Objects.requireNonNullElse(data.readSecret(FILE), ""));
+        return parse(Objects.requireNonNullElse(data.readSecret(TrackerFile.LAST_START), ""));
     }
 
     static LastStart parse(String text) {
@@ -35,7 +35,7 @@ record LastStart(Optional<String> cluster, Optional<String> tlsKey, Optional<Str
 
     void writeTo(DataFolder data) {
         data.writeSecret(
-                FILE,
+                TrackerFile.LAST_START,
                 line("cluster=", cluster) + line("tls-key=", tlsKey) + line("operator-token-id=", operatorTokenId));
     }
 

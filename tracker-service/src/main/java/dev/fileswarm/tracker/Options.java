@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.install.AgentArchives;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.peer.address.Network;
@@ -30,10 +31,10 @@ final class Options {
 
     /** @param userHome is no absolute path for an account without a folder: each working folder would get data of its own */
     static Path usualData(String home, Path userHome) {
-        if (home != null && !home.isBlank()) return Path.of(home).resolve("tracker");
+        if (home != null && !home.isBlank()) return Path.of(home).resolve(TrackerFile.DEFAULT_FOLDER);
         if (!userHome.isAbsolute())
             throw StartFailure.wrong("this account has no home folder; choose a data folder with --data DIR");
-        return userHome.resolve(".fileswarm").resolve("tracker");
+        return userHome.resolve(TrackerFile.DEFAULT_HOME).resolve(TrackerFile.DEFAULT_FOLDER);
     }
 
     static int port(String option, String text) {

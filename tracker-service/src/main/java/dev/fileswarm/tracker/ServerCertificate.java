@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.protocol.TrackerFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +17,6 @@ import java.util.Base64;
  * @param fingerprint SHA-256 over the certificate's public key, as curl and browsers pin it
  */
 record ServerCertificate(Path certificate, Path privateKey, byte[] fingerprint) {
-    static final String CERTIFICATE_FILE = "certificate.pem";
-    static final String KEY_FILE = "private-key.pem";
 
     static ServerCertificate given(Path certificate, Path privateKey) {
         return new ServerCertificate(certificate, privateKey, fingerprintOf(certificate));
@@ -25,12 +24,12 @@ record ServerCertificate(Path certificate, Path privateKey, byte[] fingerprint) 
 
     /** The one in the data folder, made when there is none: the fingerprint in join links stays good. */
     static ServerCertificate own(DataFolder data) {
-        Path certificate = data.file(CERTIFICATE_FILE);
-        Path privateKey = data.file(KEY_FILE);
+        Path certificate = data.file(TrackerFile.CERTIFICATE);
+        Path privateKey = data.file(TrackerFile.PRIVATE_KEY);
         if (!Files.exists(certificate) || !Files.exists(privateKey)) {
             SelfSignedCertificate made = SelfSignedCertificate.make();
-            data.writeSecret(KEY_FILE, made.privateKeyPem());
-            data.writeSecret(CERTIFICATE_FILE, made.certificatePem());
+            data.writeSecret(TrackerFile.PRIVATE_KEY, made.privateKeyPem());
+            data.writeSecret(TrackerFile.CERTIFICATE, made.certificatePem());
         }
         return new ServerCertificate(certificate, privateKey, fingerprintOf(certificate));
     }

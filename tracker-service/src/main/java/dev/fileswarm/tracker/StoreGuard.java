@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.backup.BackupFile;
 import dev.fileswarm.tracker.backup.BackupFolder;
 import dev.fileswarm.tracker.backup.StoreIdentity;
@@ -18,9 +19,6 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 final class StoreGuard {
     private static final Logger LOG = LoggerFactory.getLogger(StoreGuard.class);
-
-    /** Records the last start's choice beside the backups, so that an option that was left in place does not decide about the next loss. */
-    private static final String USED_CHOICE = "used-recovery";
 
     private final DataFolder data;
     private final StoreAccess store;
@@ -67,16 +65,16 @@ final class StoreGuard {
     static void writeUsedChoice(BackupPlan plan) {
         plan.recovery()
                 .filter(choice -> !isUsed(plan, choice))
-                .ifPresent(choice -> notes(plan).writeSecret(USED_CHOICE, choice));
+                .ifPresent(choice -> notes(plan).writeSecret(TrackerFile.USED_RECOVERY, choice));
     }
 
     private static Optional<String> unusedChoice(BackupPlan plan) throws IOException {
-        if (plan.recovery().isEmpty()) Files.deleteIfExists(notes(plan).file(USED_CHOICE));
+        if (plan.recovery().isEmpty()) Files.deleteIfExists(notes(plan).file(TrackerFile.USED_RECOVERY));
         return plan.recovery().filter(choice -> !isUsed(plan, choice));
     }
 
     private static boolean isUsed(BackupPlan plan, String choice) {
-        return choice.equals(notes(plan).readSecret(USED_CHOICE));
+        return choice.equals(notes(plan).readSecret(TrackerFile.USED_RECOVERY));
     }
 
     private static DataFolder notes(BackupPlan plan) {
@@ -132,6 +130,6 @@ final class StoreGuard {
             throw StartFailure.failed(
                     ("%s is empty, but the data folder has served cluster %s; give the MongoDB URI of that cluster if it has one,"
                                     + " or restore a backup with --restore FILE. For a new cluster, which every machine must join again, delete %s")
-                            .formatted(store.label(), known.get(), data.file(LastStart.FILE)));
+                            .formatted(store.label(), known.get(), data.file(TrackerFile.LAST_START)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import dev.fileswarm.tracker.install.AgentArchives;
@@ -192,8 +193,8 @@ final class TrackerProcess implements AutoCloseable {
         properties.put(
                 "spring.mongodb.database", store == null ? options.mongoUri().database() : Options.DATABASE);
         options.limits().forEach((limit, most) -> properties.put("fileswarm.limits." + limit, most));
-        properties.put(TomcatFolders.PROPERTY, data.file("tomcat"));
-        properties.put(AgentArchives.CACHE_PROPERTY, data.file("agent-archive"));
+        properties.put(TomcatFolders.PROPERTY, data.file(TrackerFile.TOMCAT));
+        properties.put(AgentArchives.CACHE_PROPERTY, data.file(TrackerFile.AGENT_ARCHIVE));
         if (options.agentArchives() != null) properties.put(AgentArchives.FOLDER_PROPERTY, options.agentArchives());
         if (certificate != null) {
             properties.put("server.ssl.enabled", true);

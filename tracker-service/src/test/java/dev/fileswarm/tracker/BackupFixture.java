@@ -2,6 +2,7 @@ package dev.fileswarm.tracker;
 
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ abstract class BackupFixture {
             store.getCollection("tokens")
                     .insertMany(List.of(
                             new Document("_id", "operator"), new Document("_id", "session").append("peer", "anna")));
-            data("old").writeSecret(OperatorToken.FILE, "token");
+            data("old").writeSecret(TrackerFile.OPERATOR_TOKEN, "token");
             file = backups("old").take(folder, NOW);
         });
     }

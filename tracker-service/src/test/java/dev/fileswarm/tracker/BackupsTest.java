@@ -3,6 +3,7 @@ package dev.fileswarm.tracker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.backup.BackupFolder;
 import dev.fileswarm.tracker.backup.StoreIdentity;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
@@ -28,7 +29,7 @@ class BackupsTest extends BackupFixture {
 
         assertRestored("new");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(data("new").readSecret(OperatorToken.FILE)).isEqualTo("token");
+        assertThat(data("new").readSecret(TrackerFile.OPERATOR_TOKEN)).isEqualTo("token");
     }
 
     @Test
@@ -52,7 +53,7 @@ class BackupsTest extends BackupFixture {
         assertThatThrownBy(() -> backups("other").restore(file)).hasMessageContaining("belongs to cluster two");
 
         for (String name : List.of("used", "other")) {
-            assertThat(data(name).file(OperatorToken.FILE)).doesNotExist();
+            assertThat(data(name).file(TrackerFile.OPERATOR_TOKEN)).doesNotExist();
             inStore(
                     name,
                     store -> assertThat(store.getCollection("cluster").find()).isEmpty());
@@ -155,7 +156,7 @@ class BackupsTest extends BackupFixture {
         backups("old").take(file, NOW);
         Path journal = data("new").store().resolve("store.journal");
         // Reading this pipe blocks, so the restore cannot finish however late the kill comes.
-        Path pipe = data("new").file(OperatorToken.FILE);
+        Path pipe = data("new").file(TrackerFile.OPERATOR_TOKEN);
         assertThat(succeeds("mkfifo", pipe.toString())).isTrue();
 
         Process restore =
@@ -186,12 +187,12 @@ class BackupsTest extends BackupFixture {
                     "old",
                     _ -> assertThatThrownBy(() -> backups("old", uri).restore(file))
                             .hasMessageContaining("in use"));
-            data("old").writeSecret(OperatorToken.FILE, "newer");
+            data("old").writeSecret(TrackerFile.OPERATOR_TOKEN, "newer");
 
             backups("old", uri).restore(file);
 
             open("old", uri);
-            assertThat(data("old").readSecret(OperatorToken.FILE)).isEqualTo("newer");
+            assertThat(data("old").readSecret(TrackerFile.OPERATOR_TOKEN)).isEqualTo("newer");
             assertThatThrownBy(() -> open("old")).hasMessageContaining("has served cluster one");
             backups("old", uri).take(file, NOW);
         }

@@ -7,6 +7,7 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -117,9 +118,8 @@ class ReleasedBackupTest {
     }
 
     private static void assertKeyFitsCertificate(DataFolder data) throws GeneralSecurityException {
-        byte[] certificate =
-                pem(data.readSecret(ServerCertificate.CERTIFICATE_FILE)).getFirst();
-        byte[] key = pem(data.readSecret(ServerCertificate.KEY_FILE)).getFirst();
+        byte[] certificate = pem(data.readSecret(TrackerFile.CERTIFICATE)).getFirst();
+        byte[] key = pem(data.readSecret(TrackerFile.PRIVATE_KEY)).getFirst();
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)));
         byte[] signed = signature.sign();

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.command.Command;
@@ -88,7 +89,7 @@ final class AutoJoin {
         try {
             // Provided settings may name a machine that has never joined.
             return invocation.config().name().isEmpty()
-                    || !Files.exists(invocation.home().clusterFile())
+                    || !Files.exists(invocation.home().file(HomeFile.CLUSTER))
                     || (pinned.isPresent()
                             && !invocation
                                     .config()

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
@@ -59,7 +60,9 @@ final class VolumeHome {
         }
         Path existing = home.folder();
         while (!Files.exists(existing)) existing = Objects.requireNonNull(existing.getParent());
-        return Files.isWritable(existing) || Files.exists(home.keyFile()) || Files.exists(home.configFile());
+        return Files.isWritable(existing)
+                || Files.exists(home.file(HomeFile.KEY))
+                || Files.exists(home.file(HomeFile.CONFIG));
     }
 
     private static Path create(Path target) throws IOException {

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public final class AgentHomes {
     /** Starts the agent of a home, and waits until it is online. */
     public CommandLineRunner start(CommandLineRunner home, String name) {
         agents.put(home, Thread.startVirtualThread(() -> home.run("peer", name, "--bind", "127.0.0.1")));
-        await().until(() -> Files.exists(home.home().resolve(LocalApiAddress.FILE_NAME))
+        await().until(() -> Files.exists(HomeFile.AGENT_ADDRESS.in(home.home()))
                 && home.run("status").out().contains("connected"));
         return home;
     }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
@@ -120,7 +121,7 @@ public final class CommandLineRunner {
     }
 
     private int execute(Surroundings surroundings, List<String> arguments) {
-        Path socket = new Home(home(), null).commandSocket();
+        Path socket = new Home(home(), null).file(HomeFile.AGENT_SOCKET);
         boolean namesHome = environment.containsKey("FILESWARM_HOME")
                 || arguments.stream().anyMatch(word -> word.matches("--(home|as)(=.*)?"));
         if (Boolean.getBoolean("commands.cold") || namesHome || !Files.exists(socket))

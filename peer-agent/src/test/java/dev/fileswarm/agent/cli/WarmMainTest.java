@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli;
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
@@ -108,7 +109,7 @@ class WarmMainTest {
 
     private OptionalInt runWarm(CommandLineRunner user, ByteArrayOutputStream out, String... arguments) {
         Surroundings surroundings = user.surroundings(out, err);
-        Path socket = new Home(user.home(), null).commandSocket();
+        Path socket = new Home(user.home(), null).file(HomeFile.AGENT_SOCKET);
         OptionalInt status = OptionalInt.empty();
         // The agent declines while other tests fill the heap.
         while (status.isEmpty() && out.size() == 0)

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.backup;
 
+import dev.fileswarm.protocol.TrackerFile;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -23,7 +24,6 @@ import org.bson.RawBsonDocument;
 
 /** A backup whose checksum has been verified. It stays open, so that a new backup under its name cannot change a restore. */
 public final class BackupFile implements AutoCloseable {
-    static final String MAGIC = "fileswarm-backup\n";
     static final int VERSION = 1;
     static final int BUFFER_BYTES = 64 << 10;
 
@@ -110,7 +110,8 @@ public final class BackupFile implements AutoCloseable {
     }
 
     static boolean readMagic(InputStream file) throws IOException {
-        return new String(file.readNBytes(MAGIC.length()), StandardCharsets.US_ASCII).equals(MAGIC);
+        return new String(file.readNBytes(TrackerFile.BACKUP_MAGIC.length()), StandardCharsets.US_ASCII)
+                .equals(TrackerFile.BACKUP_MAGIC);
     }
 
     private BackupException damaged() {

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.backup;
 
+import dev.fileswarm.protocol.TrackerFile;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -45,7 +46,7 @@ public final class BackupWriter implements AutoCloseable {
 
     private static GZIPOutputStream writeHeader(FileChannel channel) throws IOException {
         OutputStream file = Channels.newOutputStream(channel);
-        file.write(BackupFile.MAGIC.getBytes(StandardCharsets.US_ASCII));
+        file.write(TrackerFile.BACKUP_MAGIC.getBytes(StandardCharsets.US_ASCII));
         file.write(BackupFile.VERSION);
         return new GZIPOutputStream(file, BackupFile.BUFFER_BYTES);
     }

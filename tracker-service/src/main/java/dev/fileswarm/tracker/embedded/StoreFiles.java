@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.embedded;
 
 import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.wire.bson.BsonEncoder;
+import dev.fileswarm.protocol.TrackerFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -91,6 +92,6 @@ public record StoreFiles(Path folder) {
     }
 
     private Path journal() {
-        return folder.resolve(StoreFolder.JOURNAL);
+        return TrackerFile.JOURNAL.in(folder);
     }
 }

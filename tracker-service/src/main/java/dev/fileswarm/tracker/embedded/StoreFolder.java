@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.embedded;
 
+import dev.fileswarm.protocol.TrackerFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -23,7 +24,6 @@ import org.slf4j.LoggerFactory;
  * </ul>
  */
 final class StoreFolder implements AutoCloseable {
-    static final String JOURNAL = "store.journal";
 
     /** A journal smaller than this is not worth rewriting. */
     static final long COMPACT_FROM_BYTES = 16L << 20;
@@ -47,7 +47,7 @@ final class StoreFolder implements AutoCloseable {
         FileChannel channel = null;
         try {
             Files.createDirectories(path);
-            Path lockPath = path.resolve("store.lock");
+            Path lockPath = TrackerFile.JOURNAL_LOCK.in(path);
             channel = FileChannel.open(
                     lockPath, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), disk.ownerOnly(lockPath));
             if (!isLocked(channel)) {
@@ -108,11 +108,11 @@ final class StoreFolder implements AutoCloseable {
     }
 
     Path journalPath() {
-        return path.resolve(JOURNAL);
+        return TrackerFile.JOURNAL.in(path);
     }
 
     Path newJournalPath() {
-        return path.resolve("store.journal.new");
+        return path.resolve(TrackerFile.JOURNAL.relativePath() + TrackerFile.NEW_SUFFIX);
     }
 
     @Override

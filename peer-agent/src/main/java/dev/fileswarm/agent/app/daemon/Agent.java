@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
@@ -124,15 +125,15 @@ public final class Agent implements AgentService, AutoCloseable {
             throws AgentException, IOException {
         this.settings = settings;
         this.tracker = tracker;
-        KnownPeers knownPeers = new KnownPeers(settings.knownPeersFile());
+        KnownPeers knownPeers = new KnownPeers(settings.file(HomeFile.KNOWN_PEERS));
         limit(settings.limits());
         boolean isComplete = false;
         try {
-            opened.add(HomeLock.tryLock(settings.lockFile()).orElseThrow(() -> inUse(settings)));
-            PeerIdentity identity = PeerIdentity.loadOrCreate(settings.keyFile());
-            KnownCluster cluster = KnownCluster.find(tracker, settings.clusterFile(), knownPeers);
+            opened.add(HomeLock.tryLock(settings.file(HomeFile.AGENT_LOCK)).orElseThrow(() -> inUse(settings)));
+            PeerIdentity identity = PeerIdentity.loadOrCreate(settings.file(HomeFile.KEY));
+            KnownCluster cluster = KnownCluster.find(tracker, settings.file(HomeFile.CLUSTER), knownPeers);
             this.trackerId = cluster.trackerId();
-            Catalogue catalogue = opened.add(Catalogue.open(settings.storeFolder()));
+            Catalogue catalogue = opened.add(Catalogue.open(settings.file(HomeFile.STORE)));
             ChatPins pins = new ChatPins(knownPeers, trackerId, told);
             this.people = opened.add(new People(settings.name(), settings.home(), tracker, catalogue, pins, told));
             this.feed = opened.add(EventFeed.start(tracker));
@@ -163,7 +164,7 @@ public final class Agent implements AgentService, AutoCloseable {
             sharing.connect(presence.announcer(), pool, offers);
             Shares shares = opened.add(new Shares(sharedFiles, offers, standing, told));
 
-            Path store = settings.storeFolder();
+            Path store = settings.file(HomeFile.STORE);
             SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, told));
             this.held = new HeldContent(catalogue, library, sharedFiles, shares, sharedTrees);
             new Transit(store, library).restore();

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.peer.transfer.Compression;
 import dev.fileswarm.agent.service.Limits;
@@ -29,10 +30,7 @@ import java.util.function.Supplier;
 public record AgentSettings(
         PeerName name,
         Path home,
-        Path keyFile,
-        Path knownPeersFile,
         Map<PeerName, String> fingerprints,
-        Path storeFolder,
         Supplier<List<String>> joinSecrets,
         Optional<InetAddress> bind,
         PortSettings tcp,
@@ -45,13 +43,7 @@ public record AgentSettings(
         DiskReserve.Size reservedSpace,
         BucketSettings buckets,
         String software) {
-    /** Held by the one process that is the agent of this home. */
-    Path lockFile() {
-        return home.resolve(HomeLock.FILE);
-    }
-
-    /** Which cluster this home belongs to. */
-    Path clusterFile() {
-        return home.resolve("cluster.json");
+    public Path file(HomeFile file) {
+        return file.in(home);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.fleet.subscription.Subscriptions;
 import dev.fileswarm.agent.fleet.subscription.folder.TreeAccess;
@@ -72,7 +74,7 @@ record DownloadServices(
         Transfers transfers =
                 new Transfers(storage.library(), finder, new PoolDialer(network.pool()), network.meetings(), line);
 
-        IndexCache indexCache = opened.add(new IndexCache(settings.storeFolder().resolve("indexes")));
+        IndexCache indexCache = opened.add(new IndexCache(StoreFile.INDEXES.in(settings.file(HomeFile.STORE))));
         TreeIndexes indexes = new TreeIndexes(indexCache, transfers, owners);
         HeldTrees held = new HeldTrees(storage.library(), storage.trees());
         TreeSeeder seeder = new TreeSeeder(storage.trees());
@@ -92,7 +94,7 @@ record DownloadServices(
                 network.duplicate(),
                 network.connectivity());
         StreamDownloads streams =
-                new StreamDownloads(transfers, indexes, settings.storeFolder().resolve("streams"));
+                new StreamDownloads(transfers, indexes, StoreFile.STREAMS.in(settings.file(HomeFile.STORE)));
 
         JobTargets targets =
                 new JobTargets(unfinished, transfers, indexes, seeder, held, new DiskReserve(settings.reservedSpace()));
@@ -100,8 +102,8 @@ record DownloadServices(
         JobManager jobs = opened.add(
                 new JobManager(storage.catalogue(), targets, formerFiles, line, storage.shares()::seeded, log::say));
 
-        Buckets buckets = opened.add(
-                new Buckets(settings.buckets(), settings.storeFolder(), storage.library(), artifacts, settings.name()));
+        Buckets buckets = opened.add(new Buckets(
+                settings.buckets(), settings.file(HomeFile.STORE), storage.library(), artifacts, settings.name()));
         TreeAccess access = new TreeAccess(jobs, indexes, held, seeder, network.announcer(), buckets);
         Subscriptions subscriptions = opened.add(new Subscriptions(
                 settings.home(),

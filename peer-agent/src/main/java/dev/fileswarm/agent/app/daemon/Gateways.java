@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
@@ -112,7 +113,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
         if (isRunning()) throw new IllegalStateException("the gateway is already running");
         try {
             parts.artifacts().lookup().requireFingerprints(settings.fingerprints());
-            GatewayFolder folder = GatewayFolder.open(agent.storeFolder());
+            GatewayFolder folder = GatewayFolder.open(agent.file(HomeFile.STORE));
             String token = folder.token();
             Path scratch = folder.emptiedScratch();
             ContentReader.Swarm swarm =

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -12,7 +13,6 @@ import java.util.Optional;
 
 /** Makes one process the agent of a home. The system takes the lock back when the process ends, however it ends. */
 public final class HomeLock implements AutoCloseable {
-    static final String FILE = "agent.lock";
 
     private final FileChannel channel;
 
@@ -41,7 +41,7 @@ public final class HomeLock implements AutoCloseable {
      * not for looking again and again.
      */
     public static boolean isHeld(Path home) throws IOException {
-        return !runIfFree(home.resolve(FILE), () -> {});
+        return !runIfFree(HomeFile.AGENT_LOCK.in(home), () -> {});
     }
 
     /**
@@ -51,7 +51,7 @@ public final class HomeLock implements AutoCloseable {
      * @return whether it was left
      */
     public static boolean deleteIfLeft(Path file) throws IOException {
-        return runIfFree(file.resolveSibling(FILE), () -> Files.deleteIfExists(file));
+        return runIfFree(file.resolveSibling(HomeFile.AGENT_LOCK.relativePath()), () -> Files.deleteIfExists(file));
     }
 
     private interface Action {

@@ -25,9 +25,6 @@ public record LocalApiAddress(int port, String token, long pid, int revision, Ag
     /** Raise it in a release that changes what a call takes, returns or guarantees. */
     public static final int REVISION = 5;
 
-    /** The file's name within a home. */
-    public static final String FILE_NAME = "agent.json";
-
     /** Tokens of the agents that this process runs. */
     private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.page;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -12,12 +13,11 @@ import org.jspecify.annotations.NullMarked;
 /** The folder that the page downloads into, remembered in a file of the home. */
 @NullMarked
 record DownloadFolder(Path home) {
-    private static final String FILE_NAME = "page-download-folder";
 
     /** Returns the remembered folder, or else the user's download folder. */
     Path get() throws IOException {
         try {
-            return Path.of(Files.readString(home.resolve(FILE_NAME)));
+            return Path.of(Files.readString(HomeFile.PAGE_DOWNLOAD_FOLDER.in(home)));
         } catch (NoSuchFileException | CharacterCodingException | InvalidPathException e) {
             Path userHome = Path.of(System.getProperty("user.home"));
             Path downloads = userHome.resolve("Downloads");
@@ -26,6 +26,6 @@ record DownloadFolder(Path home) {
     }
 
     void set(Path folder) throws IOException {
-        PrivateFiles.write(home.resolve(FILE_NAME), folder.toString());
+        PrivateFiles.write(HomeFile.PAGE_DOWNLOAD_FOLDER.in(home), folder.toString());
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -39,7 +40,7 @@ public final class AgentClient {
     }
 
     public Optional<LocalApiAddress> address() throws IOException {
-        return LocalApiAddress.read(invocation.home().agentFile());
+        return LocalApiAddress.read(invocation.home().file(HomeFile.AGENT_ADDRESS));
     }
 
     public boolean isRunning() throws IOException {
@@ -124,7 +125,7 @@ public final class AgentClient {
                 Optional<AgentService> agent = running();
                 return agent.isPresent()
                         ? fromAgent.make(agent.get())
-                        : fromStore.read(invocation.home().storeFolder());
+                        : fromStore.read(invocation.home().file(HomeFile.STORE));
             } catch (AgentEndedException | ConnectException e) {
                 if (System.nanoTime() - deadlineNanos > 0) throw e;
             } catch (AgentException e) {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -88,7 +89,7 @@ public final class AgentUpgrade {
     private static List<String> backgroundArguments(long pid, Home home) {
         Path process = Path.of("/proc", Long.toString(pid));
         try {
-            if (!Files.isSameFile(process.resolve("fd/1"), home.agentLog())
+            if (!Files.isSameFile(process.resolve("fd/1"), home.file(HomeFile.AGENT_LOG))
                     || !Files.getOwner(process).equals(Files.getOwner(Path.of("/proc/self")))) return List.of();
             return Stream.of(Files.readString(process.resolve("cmdline")).split("\0"))
                     .dropWhile(word -> !word.equals("peer"))

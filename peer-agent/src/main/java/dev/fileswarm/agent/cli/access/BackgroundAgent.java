@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.ErrorLines;
@@ -78,7 +79,7 @@ public final class BackgroundAgent {
                         "the system service is not running",
                         "sudo systemctl start " + service.get());
             }
-            if (!Files.exists(invocation.home().clusterFile())) requireTracker(invocation);
+            if (!Files.exists(invocation.home().file(HomeFile.CLUSTER))) requireTracker(invocation);
             invocation.startedAgent();
             return start(invocation, arguments(invocation, name, limits), process -> STARTED.add(process.pid()));
         } finally {
@@ -144,9 +145,9 @@ public final class BackgroundAgent {
 
     private static Process launch(Invocation invocation, List<String> arguments) throws IOException {
         Home home = invocation.home();
-        PrivateFiles.createFolder(home.logFolder());
+        PrivateFiles.createFolder(home.file(HomeFile.LOGS));
         // ProcessBuilder would report an unwritable log as a program that cannot be run.
-        Files.write(home.agentLog(), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Files.write(home.file(HomeFile.AGENT_LOG), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         ProcessBuilder builder = new ProcessBuilder(commandLine(invocation, arguments));
         builder.environment().putAll(invocation.surroundings().environment());
         builder.environment()
@@ -154,7 +155,8 @@ public final class BackgroundAgent {
         builder.environment().remove(WriterKey.VARIABLE); // hooks would inherit it
         builder.directory(home.folder().toFile()); // or it would hold the one where the command was given
         return builder.redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(home.agentLog().toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        home.file(HomeFile.AGENT_LOG).toFile()))
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .start();
     }
@@ -163,7 +165,7 @@ public final class BackgroundAgent {
     static AgentService start(Invocation invocation, List<String> arguments, Consumer<Process> started)
             throws IOException, InterruptedException {
         Home home = invocation.home();
-        Path log = home.agentLog();
+        Path log = home.file(HomeFile.AGENT_LOG);
         long loggedBytes = Files.exists(log) ? Files.size(log) : 0;
         Process process = launch(invocation, arguments);
         started.accept(process);

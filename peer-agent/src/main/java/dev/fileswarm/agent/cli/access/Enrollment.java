@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -51,7 +52,7 @@ public final class Enrollment {
     /** The home's name if that is the ephemeral form of {@code wanted}, so that a container can repeat its command line. */
     public static PeerName resolve(Invocation invocation, PeerName wanted) throws IOException {
         PeerName own = invocation.member().name().orElse(wanted);
-        Path keyFile = invocation.home().keyFile();
+        Path keyFile = invocation.home().file(HomeFile.KEY);
         if (own.equals(wanted) || !Files.exists(keyFile)) return wanted;
         String stem = wanted.value().substring(0, Math.min(wanted.value().length(), MAX_STEM_LENGTH));
         return own.equals(new PeerName(stem + suffix(keyFile))) ? own : wanted;
@@ -83,10 +84,10 @@ public final class Enrollment {
     /** Deletes the name, key and session of an ephemeral member, which owns nothing. The home can then join anew. */
     public static void forgetIfEphemeral(Invocation invocation) throws IOException {
         Home home = invocation.home();
-        if (!invocation.member().requireName().lowerCase().endsWith(suffix(home.keyFile()))) return;
+        if (!invocation.member().requireName().lowerCase().endsWith(suffix(home.file(HomeFile.KEY)))) return;
         invocation.config().remove(Set.of("name")); // first, because a name without its key cannot join
-        Files.deleteIfExists(home.sessionFile());
-        Files.delete(home.keyFile());
+        Files.deleteIfExists(home.file(HomeFile.SESSION));
+        Files.delete(home.file(HomeFile.KEY));
     }
 
     private static String suffix(Path keyFile) throws IOException {

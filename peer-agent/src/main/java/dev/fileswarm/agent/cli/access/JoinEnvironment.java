@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
@@ -99,10 +100,10 @@ public record JoinEnvironment(Surroundings surroundings) {
 
         PeerIdentity identity = PeerIdentity.derivedFrom(secret(KEY_SECRET_FILE));
         PrivateFiles.createFolder(home.folder());
-        if (identity.storeIn(home.keyFile())) return;
+        if (identity.storeIn(home.file(HomeFile.KEY))) return;
         throw new CommandFailure(
                 ErrorCode.ANOTHER_IDENTITY,
-                home.keyFile() + " is not the key of " + describe(KEY_SECRET_FILE),
+                home.file(HomeFile.KEY) + " is not the key of " + describe(KEY_SECRET_FILE),
                 "the secret has changed, or the home is older than it",
                 "restore the secret, or use a new home");
     }

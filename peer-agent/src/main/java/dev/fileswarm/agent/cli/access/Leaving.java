@@ -4,6 +4,7 @@ import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -77,7 +78,7 @@ public final class Leaving {
                     ErrorCode.AGENT_NOT_STOPPED, "cannot stop the agent", e.getMessage(), Advice.ofCommand("stop"));
         }
         long deadlineNanos = System.nanoTime() + STOP_LIMIT_NANOS;
-        while (LocalApiAddress.read(home.agentFile()).equals(Optional.of(address))) {
+        while (LocalApiAddress.read(home.file(HomeFile.AGENT_ADDRESS)).equals(Optional.of(address))) {
             if (System.nanoTime() > deadlineNanos) {
                 throw new CommandFailure(
                         ErrorCode.AGENT_NOT_STOPPED,

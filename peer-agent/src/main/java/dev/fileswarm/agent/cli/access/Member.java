@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.app.daemon.OwnSigner;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.home.SessionFile;
@@ -133,7 +134,8 @@ public final class Member {
     private SignOn signOn() throws IOException {
         Home home = invocation.home();
         String trackerId = home.trackerId().orElse(null);
-        return new SignOn(invocation.tracker(), new OwnSigner(PeerIdentity.loadOrCreate(home.keyFile())), trackerId);
+        return new SignOn(
+                invocation.tracker(), new OwnSigner(PeerIdentity.loadOrCreate(home.file(HomeFile.KEY))), trackerId);
     }
 
     /** While the agent listens, signing in again must not tell the tracker otherwise. */
@@ -161,11 +163,11 @@ public final class Member {
     }
 
     private SessionFile session() {
-        return new SessionFile(invocation.home().sessionFile());
+        return new SessionFile(invocation.home().file(HomeFile.SESSION));
     }
 
     private boolean canSignIn() {
-        return name().isPresent() && Files.exists(invocation.home().keyFile());
+        return name().isPresent() && Files.exists(invocation.home().file(HomeFile.KEY));
     }
 
     private static CommandFailure notSignedIn() {

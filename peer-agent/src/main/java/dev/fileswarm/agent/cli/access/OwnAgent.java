@@ -5,6 +5,7 @@ import dev.fileswarm.agent.app.daemon.AgentSettings;
 import dev.fileswarm.agent.app.daemon.PortSettings;
 import dev.fileswarm.agent.app.localapi.LocalApi;
 import dev.fileswarm.agent.app.page.WebPage;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.BoundedLog;
 import dev.fileswarm.agent.cli.home.Config;
@@ -64,11 +65,11 @@ public final class OwnAgent {
         Home home = invocation.home();
         PrivateFiles.createFolder(home.folder());
         SharedHome.takeOver(home);
-        BoundedLog log = new BoundedLog(home.agentLog());
+        BoundedLog log = new BoundedLog(home.file(HomeFile.AGENT_LOG));
         return Agent.start(
                 settings,
                 invocation.tracker(),
-                new FileSessionKeeper(new SessionFile(home.sessionFile())),
+                new FileSessionKeeper(new SessionFile(home.file(HomeFile.SESSION))),
                 new AgentLog(
                         line -> {
                             lines.accept(line);
@@ -99,10 +100,7 @@ public final class OwnAgent {
         return new AgentSettings(
                 name,
                 home.folder(),
-                home.keyFile(),
-                home.knownPeersFile(),
                 ConfiguredFingerprints.read(config),
-                home.storeFolder(),
                 Enrollment.secretsForAgent(invocation),
                 bind != null
                         ? Optional.of(address(bind, () -> "--bind"))
@@ -127,7 +125,7 @@ public final class OwnAgent {
         for (Subscription subscription : given) {
             if (all.stream().anyMatch(subscription::conflictsWith))
                 throw CommandFailure.usage(
-                        invocation.home().configFile() + " already has a subscription with this tag or folder",
+                        invocation.home().file(HomeFile.CONFIG) + " already has a subscription with this tag or folder",
                         Advice.of("remove it there, or follow it with: ").command("peer"));
             all.add(subscription);
         }
@@ -148,7 +146,7 @@ public final class OwnAgent {
     public static LocalApi serve(Agent agent, Home home) throws IOException {
         Path guarded = Objects.requireNonNullElse(home.shared(), home.folder());
         WebPage page = new WebPage(agent, agent.monitor(), home.folder(), guarded, new ConfiguredLimits(home));
-        return LocalApi.start(agent, home.agentFile(), page);
+        return LocalApi.start(agent, home.file(HomeFile.AGENT_ADDRESS), page);
     }
 
     private static PortSettings listening(PortRange range) {

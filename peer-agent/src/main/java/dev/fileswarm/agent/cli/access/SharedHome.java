@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -17,7 +18,7 @@ public final class SharedHome {
 
     /** Says which other host is using the home; empty if none is. */
     public static Optional<String> describe(Home home) throws IOException {
-        Optional<String> host = LocalApiAddress.otherHost(home.agentFile());
+        Optional<String> host = LocalApiAddress.otherHost(home.file(HomeFile.AGENT_ADDRESS));
         if (host.isEmpty() || !HomeLock.isHeld(home.folder())) return Optional.empty();
         return Optional.of("an agent on the host " + host.get() + " is using " + home.folder());
     }
@@ -37,6 +38,7 @@ public final class SharedHome {
     /** Precedes an agent's start. Deletes the address of a killed agent, which would seem to hold the new agent's lock. */
     static void takeOver(Home home) throws IOException {
         refuse(home);
-        if (LocalApiAddress.otherHost(home.agentFile()).isPresent()) Files.deleteIfExists(home.agentFile());
+        if (LocalApiAddress.otherHost(home.file(HomeFile.AGENT_ADDRESS)).isPresent())
+            Files.deleteIfExists(home.file(HomeFile.AGENT_ADDRESS));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -11,7 +12,7 @@ public final class SignedOut {
     private SignedOut() {}
 
     public static boolean is(Invocation invocation) throws IOException {
-        return new SessionFile(invocation.home().sessionFile()).isSignedOut();
+        return new SessionFile(invocation.home().file(HomeFile.SESSION)).isSignedOut();
     }
 
     /** Before anything signs in, or starts an agent that would. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
@@ -44,7 +45,7 @@ public final class StatusReporter implements AutoCloseable {
         // Read for each report, because "join --site" changes it while the agent runs.
         this.site = () -> Config.read(home, invocation.surroundings().userHome())
                 .site(invocation.surroundings().environment());
-        this.store = home.storeFolder();
+        this.store = home.file(HomeFile.STORE);
     }
 
     public static StatusReporter start(Agent agent, PeerName self, Invocation invocation) {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.demo;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
@@ -110,7 +111,7 @@ public final class Demo implements AutoCloseable {
         }
         for (Map.Entry<String, DemoProcess> peer : peers.entrySet()) {
             peer.getValue().await(PEER_READY);
-            LocalApiAddress address = LocalApiAddress.read(home(peer.getKey()).resolve(LocalApiAddress.FILE_NAME))
+            LocalApiAddress address = LocalApiAddress.read(HomeFile.AGENT_ADDRESS.in(home(peer.getKey())))
                     .orElseThrow(() -> new DemoFailure("an agent is online but has no local API"));
             agents.put(peer.getKey(), new LocalApiClient(address).agent());
         }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.failure;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.content.store.PrivateFiles;
@@ -19,8 +20,8 @@ final class FailureLog {
 
     /** Writes the failure to the home's log folder. Starts over when the file has grown large. */
     static Path append(Home home, Throwable failure) throws IOException {
-        Path file = home.commandLog();
-        PrivateFiles.createFolder(home.logFolder());
+        Path file = home.file(HomeFile.COMMAND_LOG);
+        PrivateFiles.createFolder(home.file(HomeFile.LOGS));
         if (Files.exists(file) && Files.size(file) > MAX_BYTES) Files.delete(file);
         StringWriter text = new StringWriter();
         text.append(Instant.now().toString())

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.failure;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -53,7 +54,7 @@ final class TrackerFailures {
     }
 
     private static Advice advice(TrackerUnreachableException gone, Invocation invocation) {
-        Advice cached = Files.exists(invocation.home().tableFile())
+        Advice cached = Files.exists(invocation.home().file(HomeFile.TABLE))
                 ? Advice.of("; see the last known files: ").command("list --cached")
                 : Advice.NONE;
         if (!invocation.trackers().isNamed())

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.home;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Labels;
 import dev.fileswarm.agent.cli.values.NearestWord;
@@ -124,10 +125,10 @@ public final class Config {
 
     /** Names a table of an array for an error message, with its file and line. */
     String locateTable(String key, int position) {
-        String table = "[[" + key + "]] in " + home.configFile();
+        String table = "[[" + key + "]] in " + home.file(HomeFile.CONFIG);
         try {
             return table
-                    + TomlText.lineOfTable(TextFiles.read(home.configFile()), key, position)
+                    + TomlText.lineOfTable(TextFiles.read(home.file(HomeFile.CONFIG)), key, position)
                             .map(line -> ", line " + line)
                             .orElse("");
         } catch (IOException e) {
@@ -206,13 +207,14 @@ public final class Config {
     }
 
     public void remove(Set<String> keys) throws IOException {
-        if (Files.exists(home.configFile()) || Files.exists(home.configChangesFile()))
+        if (Files.exists(home.file(HomeFile.CONFIG)) || Files.exists(home.file(HomeFile.CONFIG_CHANGES)))
             change(settings -> settings.keySet().removeAll(keys));
     }
 
     /** Whether other accounts may see the file: it is provided read-only, and holds no secret. */
     public boolean mayBePublic() throws IOException {
-        return isReadOnly(home.configFile()) && !readFile(home.configFile()).containsKey("join-secret");
+        return isReadOnly(home.file(HomeFile.CONFIG))
+                && !readFile(home.file(HomeFile.CONFIG)).containsKey("join-secret");
     }
 
     private Optional<Object> value(String key) {
@@ -224,7 +226,8 @@ public final class Config {
     /** Names a setting for an error message, with its file and line. */
     public String locate(String key) {
         boolean isInherited = !own.containsKey(key) && shared.containsKey(key);
-        return locate(isInherited ? new Home(home.shared(), null).configFile() : home.configFile(), key);
+        return locate(
+                isInherited ? new Home(home.shared(), null).file(HomeFile.CONFIG) : home.file(HomeFile.CONFIG), key);
     }
 
     /** The error for a setting whose value cannot be used. */
@@ -247,9 +250,9 @@ public final class Config {
     private void change(Consumer<Map<String, Object>> edit) throws IOException {
         Map<String, Object> wanted = new HashMap<>(settingsOf(home));
         edit.accept(wanted);
-        ConfigChanges changes = ConfigChanges.between(readFile(home.configFile()), wanted);
-        if (trySave(home.configFile(), changes)) Files.deleteIfExists(home.configChangesFile());
-        else changes.write(home.configChangesFile());
+        ConfigChanges changes = ConfigChanges.between(readFile(home.file(HomeFile.CONFIG)), wanted);
+        if (trySave(home.file(HomeFile.CONFIG), changes)) Files.deleteIfExists(home.file(HomeFile.CONFIG_CHANGES));
+        else changes.write(home.file(HomeFile.CONFIG_CHANGES));
         own = settingsOf(home);
     }
 
@@ -276,9 +279,9 @@ public final class Config {
     }
 
     private static Map<String, Object> settingsOf(Home home) {
-        Map<String, Object> inFile = readFile(home.configFile());
-        return Files.exists(home.configChangesFile())
-                ? ConfigChanges.read(home.configChangesFile()).applyTo(inFile)
+        Map<String, Object> inFile = readFile(home.file(HomeFile.CONFIG));
+        return Files.exists(home.file(HomeFile.CONFIG_CHANGES))
+                ? ConfigChanges.read(home.file(HomeFile.CONFIG_CHANGES)).applyTo(inFile)
                 : inFile;
     }
 

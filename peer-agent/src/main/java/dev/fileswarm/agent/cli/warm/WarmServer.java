@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.warm;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.cli.home.Home;
@@ -48,7 +49,7 @@ public final class WarmServer implements AutoCloseable {
     /** The caller must hold the home's lock. Returns null if warm commands are switched off or impossible here. */
     public static @Nullable WarmServer start(Home home, Program program, Map<String, String> environment) {
         try {
-            Files.deleteIfExists(home.commandSocket());
+            Files.deleteIfExists(home.file(HomeFile.AGENT_SOCKET));
             if (!environment.getOrDefault(OFF, "").isEmpty()) return null;
             WarmServer server = new WarmServer(home, program);
             server.listen();
@@ -61,8 +62,9 @@ public final class WarmServer implements AutoCloseable {
 
     private void listen() throws IOException {
         try {
-            listener.bind(UnixDomainSocketAddress.of(home.commandSocket()));
-            Files.setPosixFilePermissions(home.commandSocket(), PosixFilePermissions.fromString("rw-------"));
+            listener.bind(UnixDomainSocketAddress.of(home.file(HomeFile.AGENT_SOCKET)));
+            Files.setPosixFilePermissions(
+                    home.file(HomeFile.AGENT_SOCKET), PosixFilePermissions.fromString("rw-------"));
             acceptor.start();
         } catch (IOException e) {
             close();
@@ -79,7 +81,7 @@ public final class WarmServer implements AutoCloseable {
     }
 
     private void admit(SocketChannel channel) throws IOException {
-        if (!hasRoom() || !isOwnUser(channel) || !Files.exists(home.agentFile())) {
+        if (!hasRoom() || !isOwnUser(channel) || !Files.exists(home.file(HomeFile.AGENT_ADDRESS))) {
             channel.close();
             return;
         }
@@ -122,9 +124,9 @@ public final class WarmServer implements AutoCloseable {
     @Override
     public void close() {
         try (listener) {
-            Files.deleteIfExists(home.commandSocket());
+            Files.deleteIfExists(home.file(HomeFile.AGENT_SOCKET));
         } catch (IOException e) {
-            log.debug("cannot remove {}", home.commandSocket(), e);
+            log.debug("cannot remove {}", home.file(HomeFile.AGENT_SOCKET), e);
         }
         Threads.awaitEnd(acceptor);
         awaitCommands();

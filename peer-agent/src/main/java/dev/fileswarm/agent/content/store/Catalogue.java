@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import org.h2.mvstore.MVStoreException;
  * <p>Thread-safe. Everything is done by the catalogue's own thread, because an interrupt of any other would close the file.
  */
 public final class Catalogue implements AutoCloseable {
-    private static final String FILE_NAME = "catalogue.mv";
 
     private final Path file;
     private final StoreThread thread = new StoreThread("catalogue");
@@ -38,7 +38,7 @@ public final class Catalogue implements AutoCloseable {
 
     /** @throws StoreException if another process has it open */
     public static Catalogue open(Path storeFolder) throws StoreException {
-        Path file = storeFolder.resolve(FILE_NAME);
+        Path file = StoreFile.CATALOGUE.in(storeFolder);
         try {
             Files.createDirectories(storeFolder);
             PlainFiles.requirePlainOrAbsent(file);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PrivateFiles;
@@ -39,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record SubscriptionList(
         List<Subscription> configured, List<Subscription> supervised, List<Subscription> stored) {
-    private static final String FILE_NAME = "subscriptions.json";
+
     private static final int FORMAT = 1;
 
     /** Releases before 0.4.0 refuse this format. They would ignore {@code attachable}, and delete versions that are in use. */
@@ -91,7 +92,7 @@ public record SubscriptionList(
                 .filter(one -> SupervisorLease.of(home, one).isHeld()
                         && configured.stream().noneMatch(one::conflictsWith))
                 .toList();
-        Path file = home.resolve(FILE_NAME);
+        Path file = HomeFile.SUBSCRIPTIONS.in(home);
         if (!Files.exists(file)) return new SubscriptionList(configured, supervised, List.of());
         String problem;
         try {
@@ -112,11 +113,11 @@ public record SubscriptionList(
 
     /** Whether the home has ever had a subscription, so that the tracker may know of one. */
     static boolean wasSaved(Path home) {
-        return Files.exists(home.resolve(FILE_NAME));
+        return Files.exists(HomeFile.SUBSCRIPTIONS.in(home));
     }
 
     void save(Path home) throws IOException {
-        PrivateFiles.write(home.resolve(FILE_NAME), JSON.writeValueAsString(Contents.of(stored)) + "\n");
+        PrivateFiles.write(HomeFile.SUBSCRIPTIONS.in(home), JSON.writeValueAsString(Contents.of(stored)) + "\n");
     }
 
     /** The subscriptions in effect, by reference, as the agent follows them. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.libc.FolderLock;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.subscription.Subscription;
@@ -35,19 +36,18 @@ public record SupervisorLease(Path path) {
 
     private static final Logger log = LoggerFactory.getLogger(SupervisorLease.class);
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final String PARENT = "supervised";
     private static final String ACTIVE = "active.json";
     private static final String ENDED = "ended.json";
 
     public static SupervisorLease of(Path home, Subscription subscription) {
         UUID id = UUID.nameUUIDFromBytes(subscription.folder().getBytes(StandardCharsets.UTF_8));
-        return new SupervisorLease(home.resolve(PARENT, id.toString()));
+        return new SupervisorLease(HomeFile.SUPERVISED.in(home).resolve(id.toString()));
     }
 
     /** The subscriptions that no agent has ended yet, whether or not their commands still run. */
     static List<Subscription> activeIn(Path home) throws IOException {
-        if (!Files.isDirectory(home.resolve(PARENT))) return List.of();
-        try (Stream<Path> leases = Files.list(home.resolve(PARENT))) {
+        if (!Files.isDirectory(HomeFile.SUPERVISED.in(home))) return List.of();
+        try (Stream<Path> leases = Files.list(HomeFile.SUPERVISED.in(home))) {
             return leases.flatMap(lease -> read(lease.resolve(ACTIVE)).stream()).toList();
         }
     }

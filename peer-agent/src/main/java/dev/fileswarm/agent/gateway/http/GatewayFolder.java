@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -28,7 +29,7 @@ public final class GatewayFolder {
 
     /** Opens or creates the folder. Fails, and changes nothing, if it has another format. */
     public static GatewayFolder open(Path storeFolder) throws AgentException, IOException {
-        Path path = storeFolder.resolve("gateway");
+        Path path = StoreFile.GATEWAY.in(storeFolder);
         Path formatFile = path.resolve("format");
         if (Files.notExists(formatFile)) PrivateFiles.write(formatFile, FORMAT + "\n");
         if (!read(formatFile).equals(FORMAT)) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.bucket;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -110,7 +111,8 @@ public final class Buckets implements AutoCloseable {
             ObjectStore store = ObjectStore.open(settings.environment());
             shared = new Shared(
                     store,
-                    new ObjectCache(store, storeFolder.resolve("bucket-cache"), settings.cacheBytes(), Clock.system()),
+                    new ObjectCache(
+                            store, StoreFile.BUCKET_CACHE.in(storeFolder), settings.cacheBytes(), Clock.system()),
                     library,
                     cluster,
                     Clock.system());

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.bucket;
 
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
@@ -48,6 +49,6 @@ public record Transit(Path storeFolder, Library library) {
     }
 
     private Path folder() {
-        return storeFolder.resolve("transit");
+        return StoreFile.TRANSIT.in(storeFolder);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.people;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
@@ -66,7 +67,7 @@ public final class People implements PeopleService, AutoCloseable {
         told.keepIn(notices);
         this.history = new ChatHistory(self, catalogue, notices, clock);
         this.blocks = new BlockList(catalogue, tracker, self, clock);
-        TableFile file = new TableFile(home.resolve(TableFile.FILE_NAME));
+        TableFile file = new TableFile(HomeFile.TABLE.in(home));
         this.liveTable = new LiveTable(self);
         this.table = new TableKeeper(client, liveTable, file, told::tell, clock);
         this.talks = new PrivateTalks(self, tracker, liveTable, blocks, pins, told);

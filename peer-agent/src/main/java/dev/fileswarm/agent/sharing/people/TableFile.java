@@ -17,8 +17,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The table of files as it was last seen, for when the tracker is away and no agent runs. */
 public final class TableFile {
-    /** The file's name within a home. */
-    public static final String FILE_NAME = "table.json";
 
     private static final JsonMapper JSON = new JsonMapper();
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.people;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Typos;
 import dev.fileswarm.agent.content.store.PlainFiles;
@@ -61,7 +62,7 @@ public final class TrackerLookups implements LookupService {
 
     public TrackerLookups(Access tracker, Path home) {
         this.tracker = tracker;
-        this.cache = new TableFile(home.resolve(TableFile.FILE_NAME));
+        this.cache = new TableFile(HomeFile.TABLE.in(home));
     }
 
     /** The lookups of a running agent. It leaves the tracker's failures to the caller, which can sign in and advise better. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.swarm.serve;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileStamp;

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.offer.FileRow;
@@ -159,9 +160,8 @@ class AgentPeopleTest {
         assertThat(anna.people().table().rows()).extracting(FileRow::name).containsExactly("abc.txt");
         assertThat(anna.people().table().current()).isFalse();
         anna.close();
-        TableFile.Seen seen = new TableFile(folder.resolve("anna").resolve(TableFile.FILE_NAME))
-                .read()
-                .orElseThrow();
+        TableFile.Seen seen =
+                new TableFile(HomeFile.TABLE.in(folder.resolve("anna"))).read().orElseThrow();
         assertThat(seen.rows()).extracting(FileRow::name).containsExactly("abc.txt");
     }
 

@@ -84,10 +84,7 @@ abstract class ProviderAndAgent {
         AgentSettings settings = new AgentSettings(
                 new PeerName(name),
                 home,
-                home.resolve("key"),
-                home.resolve("known-peers"),
                 Map.of(),
-                home.resolve("store"),
                 List::of,
                 Optional.empty(),
                 PortSettings.ANY_FREE,

@@ -54,10 +54,7 @@ final class TestAgent implements AutoCloseable {
         AgentSettings settings = new AgentSettings(
                 new PeerName(name),
                 home,
-                home.resolve("key"),
-                home.resolve("known-peers"),
                 Map.of(),
-                home.resolve("store"),
                 List::of,
                 Optional.of(InetAddress.getLoopbackAddress()),
                 PortSettings.ANY_FREE,

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.localapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Mutations;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -45,7 +46,7 @@ class LocalApiFuzzTest {
 
     @BeforeEach
     void start() throws IOException {
-        Path file = home.resolve(LocalApiAddress.FILE_NAME);
+        Path file = HomeFile.AGENT_ADDRESS.in(home);
         Map<String, StubAgent.Answer> answers = new HashMap<>(Map.of("AgentService.shares", _ -> List.of()));
         for (String call : List.of("status", "offer", "limit", "withdraw"))
             answers.put("AgentService." + call, _ -> null);

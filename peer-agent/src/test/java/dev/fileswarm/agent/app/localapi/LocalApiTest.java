@@ -2,6 +2,7 @@ package dev.fileswarm.agent.app.localapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,7 +26,7 @@ class LocalApiTest {
 
     @BeforeEach
     void start() throws IOException {
-        Path file = home.resolve(LocalApiAddress.FILE_NAME);
+        Path file = HomeFile.AGENT_ADDRESS.in(home);
         api = LocalApi.start(StubAgent.of(Map.of("AgentService.status", _ -> null)), file);
         address = LocalApiAddress.read(file).orElseThrow();
     }
@@ -55,7 +56,7 @@ class LocalApiTest {
 
     @Test
     void only_its_owner_can_read_where_it_is_and_the_file_goes_with_it() throws IOException {
-        Path file = home.resolve(LocalApiAddress.FILE_NAME);
+        Path file = HomeFile.AGENT_ADDRESS.in(home);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         api.close();
@@ -64,7 +65,7 @@ class LocalApiTest {
 
     @Test
     void what_a_killed_agent_left_leads_nowhere_whoever_has_its_number_now() throws IOException {
-        Path left = Files.createDirectory(home.resolve("left")).resolve(LocalApiAddress.FILE_NAME);
+        Path left = HomeFile.AGENT_ADDRESS.in(Files.createDirectory(home.resolve("left")));
         Process other = new ProcessBuilder("sleep", "600").start();
         try {
             Files.writeString(left, "{\"port\":1,\"token\":\"t\",\"pid\":" + other.pid() + "}");
@@ -93,6 +94,6 @@ class LocalApiTest {
         api.close();
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(home.resolve(LocalApiAddress.FILE_NAME)).doesNotExist();
+        assertThat(HomeFile.AGENT_ADDRESS.in(home)).doesNotExist();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.Limits;
@@ -63,7 +64,7 @@ class ServiceRoutesTest {
 
     @BeforeEach
     void start(@TempDir Path home) throws IOException {
-        Path file = home.resolve(LocalApiAddress.FILE_NAME);
+        Path file = HomeFile.AGENT_ADDRESS.in(home);
         api = LocalApi.start(StubAgent.of(answers), file);
         address = LocalApiAddress.read(file).orElseThrow();
         client = new LocalApiClient(address).agent();
@@ -148,7 +149,7 @@ class ServiceRoutesTest {
             if (method.getName().equals("addRoutes")) ((Routes) arguments[0]).serve(EchoService.class, echo);
             return false;
         });
-        Path file = home.resolve(LocalApiAddress.FILE_NAME);
+        Path file = HomeFile.AGENT_ADDRESS.in(home);
         try (LocalApi _ = LocalApi.start(StubAgent.of(Map.of()), file, extension)) {
             LocalApiClient other = new LocalApiClient(LocalApiAddress.read(file).orElseThrow());
             ByteArrayOutputStream out = new ByteArrayOutputStream();

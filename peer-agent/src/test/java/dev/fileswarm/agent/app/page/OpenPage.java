@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.localapi.LocalApi;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.service.Limits;
 import java.io.IOException;
 import java.net.URI;
@@ -31,7 +32,7 @@ final class OpenPage implements AutoCloseable {
     private String token;
 
     OpenPage(Agent agent, Path home) throws IOException {
-        Path file = home.resolve(LocalApiAddress.FILE_NAME);
+        Path file = HomeFile.AGENT_ADDRESS.in(home);
         api = LocalApi.start(
                 agent, file, new WebPage(agent, agent.monitor(), home, home.getParent(), savedLimits::add));
         address = LocalApiAddress.read(file).orElseThrow();

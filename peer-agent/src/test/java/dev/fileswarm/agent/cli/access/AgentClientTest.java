@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.content.store.Catalogue;
@@ -24,7 +25,7 @@ class AgentClientTest {
         Invocation invocation = new Invocation(new CommandLineRunner(folder).surroundings(), new GlobalOptions());
         AtomicInteger attempts = new AtomicInteger();
 
-        Catalogue held = Catalogue.open(invocation.home().storeFolder());
+        Catalogue held = Catalogue.open(invocation.home().file(HomeFile.STORE));
         try {
             List<DownloadStatus> downloads = invocation
                     .agent()

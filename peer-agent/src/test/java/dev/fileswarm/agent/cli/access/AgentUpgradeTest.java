@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import java.io.IOException;
@@ -38,7 +39,7 @@ class AgentUpgradeTest {
     void a_background_agent_is_restarted_with_its_limits_but_not_for_a_status() throws Exception {
         assumeTrue(Files.isDirectory(Path.of("/proc/self")), "needs Linux");
         CommandLineRunner anna = homes.registered("anna");
-        Path addressFile = anna.home().resolve(LocalApiAddress.FILE_NAME);
+        Path addressFile = HomeFile.AGENT_ADDRESS.in(anna.home());
         try {
             succeed(anna, "offer", file.toString(), "--limit-up", "1MB/s");
             succeed(anna, "limit", "--down", "2MB/s");
@@ -64,7 +65,7 @@ class AgentUpgradeTest {
     void any_other_agent_is_left_running_and_only_lookups_do_without_it() throws Exception {
         CommandLineRunner anna = homes.online("anna");
         succeed(anna, "offer", file.toString());
-        Path addressFile = anna.home().resolve(LocalApiAddress.FILE_NAME);
+        Path addressFile = HomeFile.AGENT_ADDRESS.in(anna.home());
         String current = outdate(addressFile);
         try {
             var push = anna.run("push", file.toString(), "--json");

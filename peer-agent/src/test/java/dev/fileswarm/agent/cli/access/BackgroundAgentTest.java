@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -124,7 +125,7 @@ class BackgroundAgentTest {
             try {
                 assertThat(alice.run("offer", file.toString()).status()).isZero();
 
-                long agent = LocalApiAddress.read(alice.home().resolve(LocalApiAddress.FILE_NAME))
+                long agent = LocalApiAddress.read(HomeFile.AGENT_ADDRESS.in(alice.home()))
                         .orElseThrow()
                         .pid();
                 assertThat(Files.readSymbolicLink(Path.of("/proc/" + agent + "/cwd")))
@@ -165,7 +166,7 @@ class BackgroundAgentTest {
         try (FakeTracker tracker = FakeTracker.start()) {
             CommandLineRunner alice = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
             alice.run("register", "alice");
-            Path agentFile = alice.home().resolve(LocalApiAddress.FILE_NAME);
+            Path agentFile = HomeFile.AGENT_ADDRESS.in(alice.home());
             try {
                 FutureTask<CommandLineRunner.Ran> get =
                         new FutureTask<>(() -> alice.run("get", NOBODYS_FILE + "0", "-o", "film.mkv"));
@@ -210,7 +211,7 @@ class BackgroundAgentTest {
         try (FakeTracker tracker = FakeTracker.start()) {
             CommandLineRunner alice = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
             alice.run("register", "alice");
-            Path agentFile = alice.home().resolve(LocalApiAddress.FILE_NAME);
+            Path agentFile = HomeFile.AGENT_ADDRESS.in(alice.home());
             try {
                 FutureTask<CommandLineRunner.Ran> first =
                         new FutureTask<>(() -> alice.run("get", NOBODYS_FILE + "0", "-o", "film.mkv"));

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class ReadOnlyConfigTest {
             assertThat(fileswarm.run("join", tracker.url(), "--name", "anna").status())
                     .isZero();
 
-            assertThat(home.configFile()).hasContent("site = 'berlin'");
+            assertThat(home.file(HomeFile.CONFIG)).hasContent("site = 'berlin'");
             provide("site = 'paris'");
             assertThat(fileswarm.run("who").out()).contains("anna (you)");
             assertThat(fileswarm.run("doctor").out()).doesNotContain("read by others");
@@ -63,11 +64,11 @@ class ReadOnlyConfigTest {
     void a_file_that_becomes_writable_takes_over_the_changes() throws IOException {
         provide("");
         config().set(Map.of("name", "anna", "site", "rome"));
-        Files.setPosixFilePermissions(home.configFile(), PosixFilePermissions.fromString("rw-------"));
+        Files.setPosixFilePermissions(home.file(HomeFile.CONFIG), PosixFilePermissions.fromString("rw-------"));
 
         config().remove(Set.of("site"));
 
-        assertThat(home.configFile()).hasContent("name = \"anna\"");
+        assertThat(home.file(HomeFile.CONFIG)).hasContent("name = \"anna\"");
         assertThat(config().site()).isEmpty();
     }
 
@@ -76,8 +77,8 @@ class ReadOnlyConfigTest {
     }
 
     private void provide(String text) throws IOException {
-        Files.deleteIfExists(home.configFile());
+        Files.deleteIfExists(home.file(HomeFile.CONFIG));
         Files.setPosixFilePermissions(
-                Files.writeString(home.configFile(), text), PosixFilePermissions.fromString("r--r--r--"));
+                Files.writeString(home.file(HomeFile.CONFIG), text), PosixFilePermissions.fromString("r--r--r--"));
     }
 }

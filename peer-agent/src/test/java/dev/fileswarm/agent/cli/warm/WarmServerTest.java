@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.Farewell;
@@ -64,8 +65,8 @@ class WarmServerTest {
     void start(@TempDir Path folder) throws Exception {
         user = new CommandLineRunner(folder);
         home = new Home(folder, null);
-        Files.createFile(home.agentFile());
-        Files.createFile(home.commandSocket()); // as a killed agent leaves it
+        Files.createFile(home.file(HomeFile.AGENT_ADDRESS));
+        Files.createFile(home.file(HomeFile.AGENT_SOCKET)); // as a killed agent leaves it
         Program program = (Program) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Program.class},
@@ -77,7 +78,7 @@ class WarmServerTest {
     @AfterEach
     void stop() {
         server.close();
-        assertThat(home.commandSocket()).doesNotExist();
+        assertThat(home.file(HomeFile.AGENT_SOCKET)).doesNotExist();
     }
 
     @Test
@@ -198,7 +199,7 @@ class WarmServerTest {
 
     @Test
     void only_the_owner_can_connect_and_a_variable_removes_the_socket() throws Exception {
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.commandSocket())))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.file(HomeFile.AGENT_SOCKET))))
                 .isEqualTo("rw-------");
 
         assertThat(WarmServer.start(home, CommandLineRunner.PROGRAM, Map.of("FILESWARM_NO_WARM", "1")))
@@ -293,6 +294,6 @@ class WarmServerTest {
     }
 
     private OptionalInt run(Surroundings here, String line) throws Exception {
-        return WarmClient.run(home.commandSocket(), Duration.ofMinutes(1), here, List.of(line.split(" ")));
+        return WarmClient.run(home.file(HomeFile.AGENT_SOCKET), Duration.ofMinutes(1), here, List.of(line.split(" ")));
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.people;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -55,7 +56,7 @@ class TableKeeperTest {
     void start() throws IOException {
         tracker = FakeTracker.start();
         client = new TrackerClient(List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE);
-        file = new TableFile(folder.resolve(TableFile.FILE_NAME));
+        file = new TableFile(HomeFile.TABLE.in(folder));
         keeper = new TableKeeper(client, new LiveTable(new PeerName("ben")), file, notice -> {}, clock);
         keeper.start();
         keeper.on(new FeedEvent.Opened(false, false));
@@ -168,7 +169,7 @@ class TableKeeperTest {
     @Test
     void a_deleted_home_is_not_created_again() throws IOException {
         await().until(() -> writtenAsOf().equals(clock.now().toString()));
-        Files.delete(folder.resolve(TableFile.FILE_NAME));
+        Files.delete(HomeFile.TABLE.in(folder));
         Files.delete(folder);
 
         keeper.close();

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Leaving;
 import dev.fileswarm.agent.cli.access.SignedOut;
 import dev.fileswarm.agent.cli.command.Command;
@@ -39,8 +40,8 @@ public final class DeregisterCommand extends Command {
         PeerName self = Leaving.begin(invocation(), name);
         if (SignedOut.is(invocation())) member().register(self); // only its owner gives it up
         giveUp(self);
-        new SessionFile(home().sessionFile()).delete();
-        Files.deleteIfExists(home().clusterFile());
+        new SessionFile(home().file(HomeFile.SESSION)).delete();
+        Files.deleteIfExists(home().file(HomeFile.CLUSTER));
         config().remove(Set.of("name"));
         output().done(self + " is deregistered");
         output().result(Map.of("name", self));

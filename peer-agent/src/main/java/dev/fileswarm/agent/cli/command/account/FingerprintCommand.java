@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
@@ -87,7 +88,7 @@ public final class FingerprintCommand extends Command {
         requireSettingsAllow(peer.name(), fingerprint);
         String trackerId =
                 home().trackerId().orElse(invocation().tracker().info().trackerId());
-        new KnownPeers(home().knownPeersFile()).accept(trackerId, peer.name(), peer.key());
+        new KnownPeers(home().file(HomeFile.KNOWN_PEERS)).accept(trackerId, peer.name(), peer.key());
         output().note("accepted this key for " + peer.name() + "'s artifacts and private chat");
     }
 
@@ -100,17 +101,17 @@ public final class FingerprintCommand extends Command {
                 ErrorCode.KEY_CHANGED,
                 "the setting \"fingerprints\" names another key for " + owner,
                 "that setting overrides --accept",
-                "put the new fingerprint into " + home().configFile() + ", and restart the agent");
+                "put the new fingerprint into " + home().file(HomeFile.CONFIG) + ", and restart the agent");
     }
 
     private ExitStatus showOwn() throws IOException {
-        if (!Files.exists(home().keyFile())) {
+        if (!Files.exists(home().file(HomeFile.KEY))) {
             throw new CommandFailure(
                     ErrorCode.NO_KEY,
                     "you have no key yet",
                     Advice.of("create one: ").command("register NAME"));
         }
-        PeerKey own = PeerIdentity.loadOrCreate(home().keyFile()).key();
+        PeerKey own = PeerIdentity.loadOrCreate(home().file(HomeFile.KEY)).key();
         show(member().name().map(PeerName::value).orElse("(no name yet)"), own, true);
         return ExitStatus.OK;
     }
@@ -118,7 +119,7 @@ public final class FingerprintCommand extends Command {
     private Optional<PeerKey> pinned(PeerName peer) throws IOException {
         Optional<String> trackerId = home().trackerId();
         if (trackerId.isEmpty()) return Optional.empty();
-        return new KnownPeers(home().knownPeersFile()).keyOf(trackerId.get(), peer);
+        return new KnownPeers(home().file(HomeFile.KNOWN_PEERS)).keyOf(trackerId.get(), peer);
     }
 
     private boolean isSuccessor(PeerInfo peer, PeerKey pinned) throws IOException {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.KnownCluster;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
@@ -116,7 +117,7 @@ public final class JoinCommand extends Command {
         try (TrackerClient tracker =
                 new TrackerClient(List.of(parsed.address()), proxy, CallPolicy.QUICK, invocation()::tellRetry)) {
             info = tracker.info();
-            KnownCluster.compare(home().clusterFile(), info);
+            KnownCluster.compare(home().file(HomeFile.CLUSTER), info);
             if (saved != null) saved.restore(tracker);
             else if (keyOptions.changesKey())
                 handover = keyChange.begin(tracker, info.trackerId(), parsed.secret(), name);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.OwnSigner;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
@@ -82,19 +83,19 @@ final class KeyChange {
         tracker.useToken(invitation);
         List<ArtifactHandover> artifacts = confirm(review.owner(), ArtifactReview.readAll(tracker, trackerId, review));
         Handover handover = Handover.sign(trackerId, review, artifacts, ownKey(), former);
-        PrivateFiles.write(home.handoverFile(), Json.text(handover));
+        PrivateFiles.write(home.file(HomeFile.HANDOVER), Json.text(handover));
         successions.store(handover.succession(), invitation, review.state());
         return handover;
     }
 
     /** Signs writers and tags again, and removes what is disowned. The home must be signed in. */
     void finish(Handover handover) throws IOException {
-        try (Catalogue catalogue = Catalogue.open(home.storeFolder())) {
+        try (Catalogue catalogue = Catalogue.open(home.file(HomeFile.STORE))) {
             Successor successor = new Successor(
                     handover,
                     invocation.tracker(),
                     ownKey(),
-                    new KnownPeers(home.knownPeersFile()),
+                    new KnownPeers(home.file(HomeFile.KNOWN_PEERS)),
                     catalogue,
                     Clock.system());
             for (Reference tag : successor.takeOver())
@@ -104,12 +105,12 @@ final class KeyChange {
             output.warn("the key is replaced, but its writers and tags are not all signed yet; repeat this command");
             throw e;
         }
-        Files.delete(home.handoverFile());
+        Files.delete(home.file(HomeFile.HANDOVER));
         if (handover.rollsBack())
             output.note("a rollback needs a machine that still has its version; if none has, push its files again");
         SignedSuccession change = handover.succession();
         output.note("replaced the key of " + change.owner() + "; back up "
-                + (environment.hasKeySecret() ? "its secret" : home.keyFile()));
+                + (environment.hasKeySecret() ? "its secret" : home.file(HomeFile.KEY)));
         if (change.formerSignature() == null)
             output.note("subscribers follow once their settings have: fingerprints = [\"" + change.owner() + "="
                     + Fingerprint.of(change.newKey()) + "\"]");
@@ -117,8 +118,8 @@ final class KeyChange {
 
     /** The saved handover, if the tracker has stored its succession. */
     private Optional<Handover> unfinished(TrackerClient tracker, String trackerId) throws IOException {
-        if (!Files.exists(home.handoverFile())) return Optional.empty();
-        Optional<Handover> saved = Json.parse(Files.readString(home.handoverFile()), Handover.class)
+        if (!Files.exists(home.file(HomeFile.HANDOVER))) return Optional.empty();
+        Optional<Handover> saved = Json.parse(Files.readString(home.file(HomeFile.HANDOVER)), Handover.class)
                 .filter(handover -> handover.trackerId().equals(trackerId));
         if (saved.isEmpty()) return saved;
         requireNoAgent();
@@ -188,6 +189,6 @@ final class KeyChange {
         PrivateFiles.createFolder(home.folder());
         FileModes.requireSupported(home.folder());
         if (environment.hasKeySecret()) environment.provideKey(home);
-        return new OwnSigner(PeerIdentity.loadOrCreate(home.keyFile()));
+        return new OwnSigner(PeerIdentity.loadOrCreate(home.file(HomeFile.KEY)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Leaving;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.SessionFile;
@@ -33,7 +34,7 @@ public final class LogoutCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, InterruptedException {
         PeerName self = Leaving.begin(invocation(), name);
-        SessionFile session = new SessionFile(home().sessionFile());
+        SessionFile session = new SessionFile(home().file(HomeFile.SESSION));
         // First: what finds that its token has ended would sign in again.
         Optional<String> token = session.beginSignOut();
         if (token.isPresent()) {

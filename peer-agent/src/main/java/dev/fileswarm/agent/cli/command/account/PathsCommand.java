@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.account;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
@@ -17,13 +18,13 @@ public final class PathsCommand extends Command {
     protected ExitStatus run() {
         Map<String, Object> paths = new LinkedHashMap<>();
         paths.put("home", home().folder());
-        paths.put("key", home().keyFile());
-        paths.put("config", home().configFile());
-        paths.put("session", home().sessionFile());
-        paths.put("knownPeers", home().knownPeersFile());
-        paths.put("table", home().tableFile());
-        paths.put("store", home().storeFolder());
-        paths.put("log", home().logFolder());
+        paths.put("key", home().file(HomeFile.KEY));
+        paths.put("config", home().file(HomeFile.CONFIG));
+        paths.put("session", home().file(HomeFile.SESSION));
+        paths.put("knownPeers", home().file(HomeFile.KNOWN_PEERS));
+        paths.put("table", home().file(HomeFile.TABLE));
+        paths.put("store", home().file(HomeFile.STORE));
+        paths.put("log", home().file(HomeFile.LOGS));
         config().sharedFolder().ifPresent(folder -> paths.put("sharedFolder", folder));
         List<String> trackers = invocation().trackers().addresses().stream()
                 .map(TrackerAddress::url)

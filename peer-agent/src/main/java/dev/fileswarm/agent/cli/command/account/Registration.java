@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.KnownCluster;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Enrollment;
@@ -44,9 +45,9 @@ final class Registration {
         boolean wasKnown = command.member().name().isPresent();
         PrivateFiles.createFolder(command.home().folder());
         KnownCluster.pin(
-                command.home().clusterFile(),
+                command.home().file(HomeFile.CLUSTER),
                 tracker,
-                new KnownPeers(command.home().knownPeersFile()));
+                new KnownPeers(command.home().file(HomeFile.KNOWN_PEERS)));
         Session session = Enrollment.register(command.invocation(), name);
         rememberTrackers();
         return tell(session, wasKnown);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.account;
 
 import dev.fileswarm.agent.app.daemon.OwnSigner;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -89,7 +90,7 @@ final class SavedKey {
 
     /** Makes this the home's key, once the tracker has confirmed that the name belongs to it. Another key is kept beside it. */
     void restore(TrackerClient tracker) throws IOException {
-        Path file = invocation.home().keyFile();
+        Path file = invocation.home().file(HomeFile.KEY);
         PeerKey present = Files.exists(file) ? PeerIdentity.loadOrCreate(file).key() : null;
         if (identity.key().equals(present)) return;
         requireVacantHome();
@@ -136,7 +137,7 @@ final class SavedKey {
                         ErrorCode.UNKNOWN_PEER,
                         name + " is not registered at this tracker",
                         "check the name; if it was removed, copy the key to "
-                                + invocation.home().keyFile() + " with mode 600 and join without --key");
+                                + invocation.home().file(HomeFile.KEY) + " with mode 600 and join without --key");
             if (!e.is("bad-signature")) throw e;
             throw new CommandFailure(
                     ErrorCode.NAME_TAKEN,

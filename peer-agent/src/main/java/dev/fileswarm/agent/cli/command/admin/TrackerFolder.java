@@ -5,6 +5,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.protocol.TrackerFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,21 +22,22 @@ record TrackerFolder(Path path) {
     /** The usual folders whose token this account can read: its own tracker's, and the system service's. */
     static List<TrackerFolder> usual(Surroundings surroundings) {
         String home = surroundings.environment().getOrDefault("FILESWARM_HOME", "");
-        Path parent =
-                home.isBlank() ? surroundings.userHome().resolve(".fileswarm") : surroundings.resolve(Path.of(home));
-        return Stream.of(parent.resolve("tracker"), OF_SERVICE)
+        Path parent = home.isBlank()
+                ? surroundings.userHome().resolve(TrackerFile.DEFAULT_HOME)
+                : surroundings.resolve(Path.of(home));
+        return Stream.of(parent.resolve(TrackerFile.DEFAULT_FOLDER), OF_SERVICE)
                 .map(TrackerFolder::new)
                 .filter(folder -> Files.isReadable(folder.tokenFile()))
                 .toList();
     }
 
     Path tokenFile() {
-        return path.resolve("operator-token");
+        return TrackerFile.OPERATOR_TOKEN.in(path);
     }
 
     /** The addresses of the tracker's last start, the local one first. Empty for a tracker before 0.3.0. */
     List<TrackerAddress> addresses() throws IOException {
-        Path file = path.resolve("addresses");
+        Path file = TrackerFile.ADDRESSES.in(path);
         try {
             return Files.exists(file)
                     ? Files.readAllLines(file).stream()

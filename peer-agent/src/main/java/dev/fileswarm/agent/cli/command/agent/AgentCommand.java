@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.localapi.LocalApi;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Enrollment;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
@@ -124,7 +125,7 @@ public abstract class AgentCommand extends Command {
                         agent.monitor()::gatewayUsage,
                         agent::isOnline,
                         () -> agent.monitor().site().or(() -> configuredSite)),
-                home().keyFile());
+                home().file(HomeFile.KEY));
         say("the metrics are at " + server.url());
         return server;
     }
@@ -213,7 +214,7 @@ public abstract class AgentCommand extends Command {
             throw CommandFailure.usage("a name is required the first time", Advice.ofCommand("peer NAME"));
         }
         PeerName asked = Names.parse(wanted == null ? known : wanted);
-        if (!Files.exists(home().clusterFile()) || (known == null && Enrollment.isPending(config()))) {
+        if (!Files.exists(home().file(HomeFile.CLUSTER)) || (known == null && Enrollment.isPending(config()))) {
             OwnAgent.settings(invocation(), asked); // an invalid setting fails before the wait
             TrackerWait.await(invocation());
         }

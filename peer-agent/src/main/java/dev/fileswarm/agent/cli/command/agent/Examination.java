@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.AgentSettings;
 import dev.fileswarm.agent.app.daemon.StartCheck;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
@@ -169,11 +170,11 @@ final class Examination {
         FileModes.requireSupported(home.folder());
         for (Path secret : home.secretFiles()) {
             if (!Files.isRegularFile(secret) || !FileModes.isOpenToOthers(secret)) continue;
-            if (secret.equals(home.configFile()) && invocation.config().mayBePublic()) continue;
+            if (secret.equals(home.file(HomeFile.CONFIG)) && invocation.config().mayBePublic()) continue;
             return Finding.wrong(
                     "home", secret + " can be read by others", "it may hold a secret", "chmod 600 " + secret);
         }
-        for (Path folder : List.of(home.folder(), home.logFolder(), home.storeFolder())) {
+        for (Path folder : List.of(home.folder(), home.file(HomeFile.LOGS), home.file(HomeFile.STORE))) {
             if (!Files.exists(folder) || (Files.isDirectory(folder) && Files.isWritable(folder))) continue;
             return Finding.wrong(
                             "home",
@@ -250,7 +251,7 @@ final class Examination {
                                     .and("; if that is refused, ask the operator for a join link"))
                     .onTerminal(name.get() + " is no longer registered");
         }
-        String expiry = new SessionFile(home.sessionFile())
+        String expiry = new SessionFile(home.file(HomeFile.SESSION))
                 .read()
                 .map(SessionFile.Stored::credentialExpiresAt)
                 .map(until -> ", credential until " + until)

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Member;
@@ -33,7 +34,7 @@ final class KeyChanges {
         List<Finding> findings = new ArrayList<>();
         List<PeerName> earlier = earlierAgents();
         if (!earlier.isEmpty()) findings.add(reusedName(earlier));
-        Map<String, String> pins = new KnownPeers(invocation.home().knownPeersFile()).all(trackerId);
+        Map<String, String> pins = new KnownPeers(invocation.home().file(HomeFile.KNOWN_PEERS)).all(trackerId);
         if (pins.isEmpty()) return findings;
         for (PeerInfo peer : invocation
                 .member()

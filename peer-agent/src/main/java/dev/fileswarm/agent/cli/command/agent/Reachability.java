@@ -4,6 +4,7 @@ import dev.fileswarm.agent.app.daemon.AgentSettings;
 import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.daemon.PortSettings;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
@@ -77,7 +78,7 @@ final class Reachability {
             return wrong(
                     "no port from " + ports.first() + " to " + ports.last() + " is free",
                     "other programs are using them",
-                    "set a larger \"port-range\" in " + invocation.home().configFile());
+                    "set a larger \"port-range\" in " + invocation.home().file(HomeFile.CONFIG));
         }
         if (bind != null && bind.isLoopbackAddress() && settings.host().isEmpty() && mayHaveRemoteMembers()) {
             return wrong(
@@ -175,7 +176,7 @@ final class Reachability {
                         found,
                         "the tracker cannot connect to the host or port that the settings advertise",
                         "check the port forwarding, or remove \"host\" and \"tcp-port\" from "
-                                + invocation.home().configFile())
+                                + invocation.home().file(HomeFile.CONFIG))
                 .onTerminal(summary);
     }
 
@@ -207,7 +208,7 @@ final class Reachability {
                         "it is listed only at " + listed.host()
                                 + ": the agent listens on loopback, or reaches the tracker through a tunnel or a proxy",
                         "check \"bind\" and --bind, or set \"host\" in "
-                                + invocation.home().configFile() + "; then restart the agent")
+                                + invocation.home().file(HomeFile.CONFIG) + "; then restart the agent")
                 .onTerminal(UNREACHABLE);
     }
 

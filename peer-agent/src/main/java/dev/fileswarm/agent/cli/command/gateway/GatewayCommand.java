@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.gateway;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.command.OptionGroup;
@@ -50,7 +51,7 @@ public final class GatewayCommand extends AgentCommand {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (printToken) {
-            String token = GatewayFolder.open(home().storeFolder()).token();
+            String token = GatewayFolder.open(home().file(HomeFile.STORE)).token();
             output().line(token);
             if (!token.startsWith(GatewayFolder.TOKEN_PREFIX)) {
                 output().note("for llama.cpp, put " + GatewayFolder.TOKEN_PREFIX + " in front of this token");

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.hub;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.model.Strategy;
@@ -159,8 +160,8 @@ public final class ImportCommand extends Command {
         Importer importer = new Importer(
                 agent().start().trees(),
                 self,
-                home().importsFolder(),
-                home().storeFolder(),
+                home().file(HomeFile.IMPORTS),
+                home().file(HomeFile.STORE),
                 strict,
                 new Reporter(output()));
         ImportReport report = DiskProblems.explaining(() -> task.run(importer, filter, scope));

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.Failures;
@@ -76,7 +77,7 @@ public final class ListCommand extends Command {
                     output().wording("no online machine offers any files", "no files are offered by anybody online"));
         if (found.rows().isEmpty()) ArtifactRows.noteOmitted(this, artifacts, null, null, _ -> true);
         // A running agent keeps the list itself, but one that has just started has none yet.
-        if (!member().lookups().ranInAgent() || !Files.exists(home().tableFile())) keep(found);
+        if (!member().lookups().ranInAgent() || !Files.exists(home().file(HomeFile.TABLE))) keep(found);
         if (found.cut()) output().note(MORE);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("count", found.rows().size());
@@ -97,7 +98,7 @@ public final class ListCommand extends Command {
 
     /** The beginning of the table does not replace one that has more of it. */
     private void replaceKept(Offers found) throws IOException {
-        TableFile file = new TableFile(home().tableFile());
+        TableFile file = new TableFile(home().file(HomeFile.TABLE));
         int known = found.cut() ? file.read().map(seen -> seen.rows().size()).orElse(0) : 0;
         if (found.rows().size() < known) return;
         file.write(Instant.now(), invocation().tracker().url(), found.rows());
@@ -138,7 +139,7 @@ public final class ListCommand extends Command {
 
     private Optional<TableFile.Seen> fromFile() {
         try {
-            return new TableFile(home().tableFile()).read();
+            return new TableFile(home().file(HomeFile.TABLE)).read();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.protocol.TrackerFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,7 @@ record UserUnit(String name, Path file, Home home, Installation installation, Sy
 
     /** Every home has its own unit. The default home's has the plain name. */
     private static String name(Home home, Path userHome) {
-        if (home.folder().equals(userHome.resolve(".fileswarm"))) return SystemAccount.UNIT;
+        if (home.folder().equals(userHome.resolve(TrackerFile.DEFAULT_HOME))) return SystemAccount.UNIT;
         UUID hash = UUID.nameUUIDFromBytes(home.folder().toString().getBytes(UTF_8));
         return "fileswarm-agent-" + hash.toString().substring(0, HASH_CHARACTERS) + ".service";
     }

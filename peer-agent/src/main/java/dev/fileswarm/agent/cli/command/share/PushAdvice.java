@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import java.io.IOException;
@@ -19,7 +20,7 @@ enum PushAdvice {
     boolean claim(Invocation invocation, ArtifactVersion version) {
         if (invocation.output().isJson()) return true;
         if (invocation.options().quiet) return false;
-        Path file = invocation.home().adviceFile();
+        Path file = invocation.home().file(HomeFile.ADVICE);
         String line = version.artifact() + " " + name();
         try {
             if (Files.exists(file) && Files.readAllLines(file).contains(line)) return false;

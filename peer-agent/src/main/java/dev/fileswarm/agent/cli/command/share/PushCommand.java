@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
@@ -264,8 +265,8 @@ public final class PushCommand extends Command implements Resumable {
     private void noteOwnerKey(ArtifactVersion first) {
         if (!member().requireName().equals(new PeerName(first.owner()))) return;
         if (new JoinEnvironment(surroundings()).derivesKey()) return;
-        output().note(Advice.of("back up " + home().keyFile() + ": it owns " + first.owner() + "/" + first.name()
-                        + "; to restore it on a new machine: ")
+        output().note(Advice.of("back up " + home().file(HomeFile.KEY) + ": it owns " + first.owner() + "/"
+                        + first.name() + "; to restore it on a new machine: ")
                 .command("join 'LINK' --name " + first.owner() + " --key FILE"));
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.DownloadStatus;
@@ -49,7 +50,7 @@ record ServedItem(Kind kind, String name, String content, long sizeBytes, String
                         store -> StoredShares.list(store, /* offered= */ false))) {
             items.add(of(Kind.DOWNLOADED, file));
         }
-        for (TreeCopy copy : StoredTrees.list(invocation.home().storeFolder())) {
+        for (TreeCopy copy : StoredTrees.list(invocation.home().file(HomeFile.STORE))) {
             if (copy.missingSinceMillis() == 0) items.add(of(copy));
         }
         items.sort(Comparator.comparing(ServedItem::kind)

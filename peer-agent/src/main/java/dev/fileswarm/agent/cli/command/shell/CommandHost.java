@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.shell;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
@@ -118,7 +119,7 @@ final class CommandHost implements ShellHost {
     public boolean isSignedIn() {
         try {
             Home home = shell.home();
-            Optional<SessionFile.Stored> session = new SessionFile(home.sessionFile()).read();
+            Optional<SessionFile.Stored> session = new SessionFile(home.file(HomeFile.SESSION)).read();
             return session.isPresent() && name().isPresent();
         } catch (IOException e) {
             return false;

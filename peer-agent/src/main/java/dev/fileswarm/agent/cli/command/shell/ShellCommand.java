@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.shell;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.shell.PathExpansion;
@@ -52,7 +53,7 @@ public final class ShellCommand extends Command {
 
     private ShellConsole terminal(NetworkNames names) throws IOException {
         PrivateFiles.createFolder(home().folder());
-        Path history = home().historyFile();
+        Path history = home().file(HomeFile.HISTORY);
         if (!Files.exists(history)) PrivateFiles.write(history, "");
         return TerminalConsole.open(history, new LineCompletion(invocation(), names));
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.subscription.Subscription;
@@ -45,7 +46,7 @@ public final class KnownFolders {
 
     public KnownFolders(Path home, boolean hasHadSubscriptions, boolean recreatesFolders) {
         this.recreatesFolders = recreatesFolders;
-        this.file = home.resolve("subscribed-folders.json");
+        this.file = HomeFile.SUBSCRIBED_FOLDERS.in(home);
         this.hasUnrecordedFolders = !Files.exists(file) && hasHadSubscriptions;
         try {
             if (Files.exists(file))

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.hash.UnprovenException;
@@ -26,26 +27,23 @@ import tools.jackson.databind.json.JsonMapper;
 /** The folder in the home that belongs to one {@link TreeCopy}: its record, its {@link TreeMetadata}, its manifest, its patch, and a snapshot. */
 record CopyFolder(Path path) {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final String PUBLIC_TREES = "trees";
-
-    /** Earlier releases would serve these copies to every machine, and do not look here. */
-    private static final String PRIVATE_TREES = "private-trees";
 
     private static final String PATCH = "patch";
     private static final String PATCH_MANIFEST = "patch-manifest";
     private static final String PATCH_ID = "patch-id";
 
     static CopyFolder create(Path storeFolder, boolean isPrivate) throws IOException {
-        Path parent = Files.createDirectories(storeFolder.resolve(isPrivate ? PRIVATE_TREES : PUBLIC_TREES));
+        StoreFile trees = isPrivate ? StoreFile.PRIVATE_TREES : StoreFile.PUBLIC_TREES;
+        Path parent = Files.createDirectories(trees.in(storeFolder));
         return new CopyFolder(Files.createTempDirectory(parent, ""));
     }
 
     /** All folders in a store, with or without a record. */
     static List<CopyFolder> list(Path storeFolder) throws IOException {
         List<CopyFolder> folders = new ArrayList<>();
-        for (String name : List.of(PUBLIC_TREES, PRIVATE_TREES)) {
-            if (!Files.isDirectory(storeFolder.resolve(name))) continue;
-            try (Stream<Path> children = Files.list(storeFolder.resolve(name))) {
+        for (StoreFile trees : List.of(StoreFile.PUBLIC_TREES, StoreFile.PRIVATE_TREES)) {
+            if (!Files.isDirectory(trees.in(storeFolder))) continue;
+            try (Stream<Path> children = Files.list(trees.in(storeFolder))) {
                 children.map(CopyFolder::new).forEach(folders::add);
             }
         }

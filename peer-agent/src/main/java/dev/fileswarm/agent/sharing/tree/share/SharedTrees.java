@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -213,7 +214,7 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     Withdrawals withdrawals() {
-        return new Withdrawals(storeFolder.resolve("withdrawn"));
+        return new Withdrawals(StoreFile.WITHDRAWN.in(storeFolder));
     }
 
     /** Returns the copies in which a changed file has been noticed. */

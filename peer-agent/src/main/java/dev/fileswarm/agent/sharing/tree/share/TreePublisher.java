@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.LeftFile;
@@ -32,7 +33,6 @@ import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.swarm.library.Library;
-import dev.fileswarm.agent.swarm.serve.OwnFiles;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
@@ -157,7 +158,7 @@ class PeopleCommandsTest {
         CommandLineRunner runner = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
         CommandLineRunner own = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
         agents.add(Thread.startVirtualThread(() -> own.run("peer", name, "--bind", "127.0.0.1")));
-        Path file = runner.home().resolve(LocalApiAddress.FILE_NAME);
+        Path file = HomeFile.AGENT_ADDRESS.in(runner.home());
         await("the agent of " + name)
                 .until(() -> LocalApiAddress.read(file).isPresent()
                         && runner.run("status").out().contains("connected"));

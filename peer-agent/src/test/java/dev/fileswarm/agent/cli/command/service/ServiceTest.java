@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -130,7 +131,7 @@ class ServiceTest {
             assertThat(service.uninstall()).isFalse();
             assertThat(userUnit().file()).doesNotExist();
             assertThat(folder.resolve("enabled")).doesNotExist();
-            assertThat(invocation.home().keyFile()).exists();
+            assertThat(invocation.home().file(HomeFile.KEY)).exists();
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.swarm.serve;
+package dev.fileswarm.agent.base.layout;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

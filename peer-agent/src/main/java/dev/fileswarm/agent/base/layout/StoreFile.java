@@ -1,0 +1,27 @@
+package dev.fileswarm.agent.base.layout;
+
+import java.nio.file.Path;
+
+/** The files and folders in a home's {@link HomeFile#STORE}. */
+public enum StoreFile {
+    CATALOGUE("catalogue.mv"),
+    PUBLIC_TREES("trees"),
+    /** Earlier releases would serve these copies to every machine, and do not look here. */
+    PRIVATE_TREES("private-trees"),
+    WITHDRAWN("withdrawn"),
+    INDEXES("indexes"),
+    STREAMS("streams"),
+    GATEWAY("gateway"),
+    BUCKET_CACHE("bucket-cache"),
+    TRANSIT("transit");
+
+    private final String path;
+
+    StoreFile(String path) {
+        this.path = path;
+    }
+
+    public Path in(Path storeFolder) {
+        return storeFolder.resolve(path);
+    }
+}
