@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -12,14 +12,12 @@ import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The cluster that a home belongs to: pinned at first sight, and known while the tracker is away.
@@ -27,19 +25,18 @@ import tools.jackson.databind.json.JsonMapper;
  * @param key by which the cluster signs credentials
  */
 public record KnownCluster(String trackerId, PeerKey key) {
-    private static final JsonMapper JSON = new JsonMapper();
 
     /** What is pinned in the file, if anything; a damaged file is a failure that says so. */
     public static Optional<KnownCluster> read(Path file) throws IOException, AgentException {
         UnusableFileException.refuseFolder(file);
         try {
-            JsonNode json = JSON.readTree(Files.readAllBytes(file));
+            JsonNode json = StoredJson.read(file, JsonNode.class);
             return Optional.of(new KnownCluster(
                     json.required("trackerId").asString(),
                     PeerKey.parse(json.required("clusterKey").asString())));
         } catch (NoSuchFileException e) {
             return Optional.empty();
-        } catch (JacksonException | IllegalArgumentException e) {
+        } catch (StoredJson.DamagedException | JacksonException | IllegalArgumentException e) {
             throw ErrorCode.BAD_FILE.exception(file + " is damaged", "delete it; it is recreated from the tracker");
         }
     }
@@ -55,7 +52,7 @@ public record KnownCluster(String trackerId, PeerKey key) {
         KnownCluster seen = of(info);
         pins.inherit(seen.trackerId);
         Map<String, String> json = Map.of("trackerId", seen.trackerId, "clusterKey", seen.key.toString());
-        PrivateFiles.write(file, JSON.writeValueAsString(json) + "\n");
+        StoredJson.write(file, json);
         return seen;
     }
 

@@ -1,17 +1,15 @@
 package dev.fileswarm.agent.app.localapi;
 
 import dev.fileswarm.agent.app.daemon.HomeLock;
-import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoredJson;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import tools.jackson.core.JacksonException;
 
 /**
  * Where the running agent's local API is, as it stands in a file of the home that only its owner can read.
@@ -49,11 +47,7 @@ public record LocalApiAddress(int port, String token, long pid, int revision, Ag
 
     private static Optional<LocalApiAddress> parse(Path file) throws IOException {
         if (Files.isDirectory(file)) return Optional.empty(); // an agent that starts says that it is in the way
-        try {
-            return Optional.ofNullable(StreamFormat.JSON.readValue(Files.readAllBytes(file), LocalApiAddress.class));
-        } catch (NoSuchFileException | JacksonException e) {
-            return Optional.empty(); // none, or one that a dying agent did not get to write: nobody answers there
-        }
+        return StoredJson.readIfIntact(file, LocalApiAddress.class);
     }
 
     /** The scheme, host and port of the server. */
@@ -72,6 +66,6 @@ public record LocalApiAddress(int port, String token, long pid, int revision, Ag
 
     void write(Path file) throws IOException {
         OWN.add(token);
-        PrivateFiles.write(file, StreamFormat.JSON.writeValueAsString(this) + "\n");
+        StoredJson.write(file, this);
     }
 }

@@ -1,13 +1,12 @@
 package dev.fileswarm.agent.cli.home;
 
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -17,8 +16,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What commands have changed while {@code config.toml} was read-only. A change holds while the file has the value that it replaced.
@@ -44,18 +41,16 @@ record ConfigChanges(Map<String, Object> values, Map<String, String> replaced) {
 
     static ConfigChanges read(Path file) {
         try {
-            ConfigChanges changes = JsonMapper.shared().readValue(Files.readAllBytes(file), ConfigChanges.class);
-            if (changes == null) throw damaged(file);
-            return changes;
+            return StoredJson.read(file, ConfigChanges.class);
         } catch (FileSystemException e) {
             throw CommandFailure.ofDisk(e);
-        } catch (IOException | JacksonException e) {
+        } catch (IOException e) {
             throw damaged(file);
         }
     }
 
     void write(Path file) throws IOException {
-        PrivateFiles.write(file, JsonMapper.shared().writeValueAsString(this) + "\n");
+        StoredJson.write(file, this);
     }
 
     Map<String, Object> applyTo(Map<String, Object> inFile) {

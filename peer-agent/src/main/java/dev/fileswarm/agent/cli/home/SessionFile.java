@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.home;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.machine.Lease;
@@ -9,11 +9,8 @@ import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
 import dev.fileswarm.agent.tracker.machine.Session;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What signing in gave, in {@code session.json}: commands and the agent of one home share it. It is a cache: when it is
@@ -21,7 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
  * objects for the same file is used; other processes may write it, too, whole.
  */
 public final class SessionFile {
-    private static final JsonMapper JSON = new JsonMapper();
 
     /** Held while the file is changed after what it says. */
     private static final Object LOCK = new Object();
@@ -56,12 +52,8 @@ public final class SessionFile {
 
     public Optional<Stored> read() throws IOException {
         UnusableFileException.refuseFolder(file);
-        try {
-            Stored stored = JSON.readValue(Files.readAllBytes(file), Stored.class);
-            return Optional.ofNullable(stored).filter(known -> known.name() != null && known.token() != null);
-        } catch (NoSuchFileException | JacksonException e) {
-            return Optional.empty();
-        }
+        return StoredJson.readIfIntact(file, Stored.class)
+                .filter(known -> known.name() != null && known.token() != null);
     }
 
     public Optional<String> credential() throws IOException {
@@ -140,13 +132,7 @@ public final class SessionFile {
     }
 
     private Left left() throws IOException {
-        try {
-            Left left = JSON.readValue(Files.readAllBytes(file), Left.class);
-            if (left != null && left.signedOut()) return left;
-        } catch (NoSuchFileException | JacksonException e) {
-            // nobody has logged out
-        }
-        return new Left(false, null);
+        return StoredJson.readIfIntact(file, Left.class).filter(Left::signedOut).orElse(new Left(false, null));
     }
 
     public void delete() throws IOException {
@@ -154,7 +140,7 @@ public final class SessionFile {
     }
 
     private void write(Record content) throws IOException {
-        PrivateFiles.write(file, JSON.writeValueAsString(content) + "\n");
+        StoredJson.write(file, content);
     }
 
     private static String text(Object time) {

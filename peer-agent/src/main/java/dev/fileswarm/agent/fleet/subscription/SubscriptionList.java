@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -28,9 +28,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The subscriptions of a home: those from its settings, and those that commands have stored in {@code subscriptions.json}.
@@ -51,9 +48,6 @@ public record SubscriptionList(
 
     /** Releases before 0.6.0 refuse this format, and so drop no startup check. */
     private static final int FORMAT_WITH_STARTUP_CHECKS = 4;
-
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     /** Releases before 0.4.0 ignore {@code archives}, and would follow one in {@code subscriptions} as a subscriber. */
     private record Contents(
@@ -96,8 +90,8 @@ public record SubscriptionList(
         if (!Files.exists(file)) return new SubscriptionList(configured, supervised, List.of());
         String problem;
         try {
-            Contents contents = JSON.readValue(Files.readAllBytes(file), Contents.class);
-            if (contents != null && contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_STARTUP_CHECKS)
+            Contents contents = StoredJson.read(file, Contents.class);
+            if (contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_STARTUP_CHECKS)
                 return new SubscriptionList(
                         configured,
                         supervised,
@@ -105,7 +99,7 @@ public record SubscriptionList(
                                 .flatMap(List::stream)
                                 .toList());
             problem = " is of another release";
-        } catch (JacksonException e) {
+        } catch (StoredJson.DamagedException e) {
             problem = " is damaged";
         }
         throw ErrorCode.FILE_UNREADABLE.exception(file + problem, "restore it, or delete it and subscribe again");
@@ -117,7 +111,7 @@ public record SubscriptionList(
     }
 
     void save(Path home) throws IOException {
-        PrivateFiles.write(HomeFile.SUBSCRIPTIONS.in(home), JSON.writeValueAsString(Contents.of(stored)) + "\n");
+        StoredJson.writeIndented(HomeFile.SUBSCRIPTIONS.in(home), Contents.of(stored));
     }
 
     /** The subscriptions in effect, by reference, as the agent follows them. */

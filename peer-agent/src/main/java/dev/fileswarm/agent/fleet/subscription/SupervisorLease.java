@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.libc.FolderLock;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +17,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What a home knows about a {@code subscribe --run} beside its agent. The subscription lasts while that command holds the lock, so it
@@ -35,7 +34,6 @@ public record SupervisorLease(Path path) {
     public static final String CONSUMER_NAME = "server";
 
     private static final Logger log = LoggerFactory.getLogger(SupervisorLease.class);
-    private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String ACTIVE = "active.json";
     private static final String ENDED = "ended.json";
 
@@ -71,7 +69,7 @@ public record SupervisorLease(Path path) {
     boolean begin(Subscription next) throws IOException {
         Subscription last =
                 read(path.resolve(ACTIVE)).or(() -> read(path.resolve(ENDED))).orElse(null);
-        PrivateFiles.write(path.resolve(ACTIVE), JSON.writeValueAsString(next) + "\n");
+        StoredJson.write(path.resolve(ACTIVE), next);
         return last == null
                 || !Objects.equals(last.onUpdate(), next.onUpdate())
                 || !Objects.equals(last.check(), next.check())
@@ -85,8 +83,8 @@ public record SupervisorLease(Path path) {
     private static Optional<Subscription> read(Path file) {
         if (!Files.exists(file)) return Optional.empty();
         try {
-            return Optional.ofNullable(JSON.readValue(Files.readAllBytes(file), Subscription.class));
-        } catch (IOException | JacksonException e) {
+            return Optional.of(StoredJson.read(file, Subscription.class));
+        } catch (IOException e) {
             log.warn("cannot read {}: {}", file, e.getMessage());
             return Optional.empty();
         }

@@ -14,8 +14,6 @@ public final class OmittedFiles {
     /** In the root of the tree. */
     public static final String PATH = ".fileswarm-omitted.json";
 
-    private static final JsonMapper JSON = new JsonMapper();
-
     /** The stored form of a file. */
     private record Entry(String path, long size, String oid) {}
 
@@ -25,6 +23,6 @@ public final class OmittedFiles {
         List<Entry> entries = files.stream()
                 .map(file -> new Entry(file.path(), file.size(), file.oid()))
                 .toList();
-        Files.write(root.resolve(PATH), JSON.writeValueAsBytes(entries));
+        Files.write(root.resolve(PATH), JsonMapper.shared().writeValueAsBytes(entries));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -15,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Remembers the latest state of who may read each artifact that this machine publishes or manages, and notices when the tracker
@@ -24,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class ReaderHistory {
     private static final Logger log = LoggerFactory.getLogger(ReaderHistory.class);
     private static final String PREFIX = "artifact-readers/";
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final ArtifactClient tracker;
     private final Catalogue catalogue;
@@ -70,7 +69,7 @@ final class ReaderHistory {
         catalogue
                 .values(PREFIX)
                 .forEach((key, json) -> byArtifact.put(
-                        Reference.parse(key.substring(PREFIX.length())), JSON.readValue(json, Seen.class)));
+                        Reference.parse(key.substring(PREFIX.length())), StoredJson.parse(json, Seen.class)));
     }
 
     /** Asks the tracker. Holds the lock meanwhile, so that an overtaken answer cannot look like a restore. */
@@ -108,7 +107,7 @@ final class ReaderHistory {
         try {
             catalogue.value(
                     PREFIX + Objects.requireNonNull(artifact.owner()).lowerCase() + "/" + artifact.name(),
-                    JSON.writeValueAsString(seen));
+                    StoredJson.text(seen));
         } catch (UncheckedIOException e) {
             log.warn("cannot store the readers of {}: {}", artifact, e.getMessage());
         }

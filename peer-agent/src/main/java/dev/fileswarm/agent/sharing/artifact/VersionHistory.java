@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
@@ -24,8 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The versions and tag moves that this agent has verified or signed, kept in the catalogue. Thread-safe.
@@ -36,9 +35,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class VersionHistory {
     private static final String PREFIX = "artifact/";
     private static final String SIGNED_COUNTER_PREFIX = "artifact-counter/";
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .build();
 
     /** How many of an artifact's newest versions keep their entry, and so resolve without the tracker. */
     private static final int KEPT_VERSIONS = 1_000;
@@ -86,8 +82,7 @@ final class VersionHistory {
         }
 
         private String toJson(boolean isRemoved, boolean isHidden) {
-            return JSON.writeValueAsString(
-                    new Entry(version, counter, isRemoved, isHidden, halted, previous, released));
+            return StoredJson.text(new Entry(version, counter, isRemoved, isHidden, halted, previous, released));
         }
     }
 
@@ -195,7 +190,7 @@ final class VersionHistory {
                         halted,
                         previous,
                         known.released()))
-                .ifPresent(changed -> write(path, JSON.writeValueAsString(changed)));
+                .ifPresent(changed -> write(path, StoredJson.text(changed)));
     }
 
     /** Records the released version that stands for a move, unless a later move is on record. */
@@ -211,7 +206,7 @@ final class VersionHistory {
                         known.halted(),
                         known.previous(),
                         number))
-                .ifPresent(changed -> write(path, JSON.writeValueAsString(changed)));
+                .ifPresent(changed -> write(path, StoredJson.text(changed)));
     }
 
     private static @Nullable Long releasedAtStart(SignedTag move) {
@@ -282,10 +277,9 @@ final class VersionHistory {
             return Optional.of(entry.toJson(/* isRemoved= */ true, entry.hidden() || !entry.removed()));
         long lastCounter = bounds.get().lastCounter();
         if (entry.version().number() <= bounds.get().lastNumber() && entry.counter() <= lastCounter)
-            return Optional.of(JSON.writeValueAsString(entry));
+            return Optional.of(StoredJson.text(entry));
         if (entry.counter() == 0) return Optional.empty();
-        return Optional.of(
-                JSON.writeValueAsString(new Entry(entry.version(), lastCounter, true, false, false, null, null)));
+        return Optional.of(StoredJson.text(new Entry(entry.version(), lastCounter, true, false, false, null, null)));
     }
 
     /** The highest version number on record, removed versions included; 0 for none. */
@@ -335,11 +329,11 @@ final class VersionHistory {
     }
 
     private static Entry parse(String json) {
-        return JSON.readValue(json, Entry.class);
+        return StoredJson.parse(json, Entry.class);
     }
 
     private static String entry(SignedVersion version, long counter, @Nullable Long released) {
-        return JSON.writeValueAsString(new Entry(
+        return StoredJson.text(new Entry(
                 ArtifactVersion.of(version).withoutCopyCount(), counter, false, false, false, null, released));
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
 import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads and verifies lists of writers. The newest verified list of each artifact is kept in the catalogue and used in place
@@ -23,7 +23,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class WriterLists {
     private static final String PREFIX = "artifact-writers/";
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final ArtifactClient tracker;
     private final Signatures signatures;
@@ -102,13 +101,13 @@ final class WriterLists {
                 .map(writer -> new ArtifactWriter(
                         writer.name().value(), writer.key().toString(), writer.lastNumber(), writer.lastCounter()))
                 .toList();
-        catalogue.value(path, JSON.writeValueAsString(new Verified(list.counter(), writers)));
+        catalogue.value(path, StoredJson.text(new Verified(list.counter(), writers)));
     }
 
     private Verified read(String path) {
         return catalogue
                 .value(path)
-                .map(json -> JSON.readValue(json, Verified.class))
+                .map(json -> StoredJson.parse(json, Verified.class))
                 .orElse(Verified.NONE);
     }
 

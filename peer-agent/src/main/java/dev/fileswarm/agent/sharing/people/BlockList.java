@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.people;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Whom this peer has blocked. The list here decides what this peer serves and whom it talks to, also while the tracker is
@@ -32,7 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class BlockList {
     private static final Logger log = LoggerFactory.getLogger(BlockList.class);
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String PREFIX = "block/";
 
     private final Catalogue catalogue;
@@ -68,7 +67,7 @@ public final class BlockList {
         this.self = self;
         this.clock = clock;
         for (String text : catalogue.values(PREFIX).values()) {
-            Entry entry = JSON.readValue(text, Entry.class);
+            Entry entry = StoredJson.parse(text, Entry.class);
             entries.put(new PeerName(entry.name), entry);
         }
     }
@@ -214,7 +213,7 @@ public final class BlockList {
 
     private void keep(Entry entry) {
         PeerName name = new PeerName(entry.name);
-        catalogue.value(PREFIX + name.lowerCase(), JSON.writeValueAsString(entry));
+        catalogue.value(PREFIX + name.lowerCase(), StoredJson.text(entry));
         entries.put(name, entry);
     }
 

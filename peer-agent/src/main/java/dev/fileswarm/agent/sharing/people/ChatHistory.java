@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.people;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
 import dev.fileswarm.agent.service.people.ChatMessage;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The latest messages that were sent or have been read. Unread ones are {@link Notices}. Texts of private links are kept in
@@ -38,7 +38,6 @@ public final class ChatHistory {
 
     private static final String PREFIX = "history/";
     private static final Logger log = LoggerFactory.getLogger(ChatHistory.class);
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final PeerName self;
     private final Catalogue catalogue;
@@ -101,7 +100,7 @@ public final class ChatHistory {
         Map<String, String> stored = new HashMap<>();
         for (ChatMessage message : added) {
             messages.put(message.id(), message);
-            if (!message.isPrivate()) stored.put(key(message), JSON.writeValueAsString(message));
+            if (!message.isPrivate()) stored.put(key(message), StoredJson.text(message));
         }
         List<String> dropped = new ArrayList<>();
         while (messages.size() > MAX_MESSAGES)
@@ -117,7 +116,7 @@ public final class ChatHistory {
 
     private synchronized void restore(String key, String json) {
         try {
-            ChatMessage message = JSON.readValue(json, ChatMessage.class);
+            ChatMessage message = StoredJson.parse(json, ChatMessage.class);
             messages.put(message.id(), message);
         } catch (JacksonException e) {
             log.warn("skipping a message stored by another version: {}", key);

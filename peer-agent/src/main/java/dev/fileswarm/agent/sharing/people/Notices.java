@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.people;
 
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
 import dev.fileswarm.agent.service.event.NoticeListener;
@@ -21,8 +22,6 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The notices of this home: what nobody has read yet, and the last ones for whoever follows. Lasting ones are in the
@@ -45,10 +44,6 @@ public final class Notices implements AutoCloseable {
     private static final Duration WRITTEN_AFTER = Duration.ofSeconds(3);
     private static final String PREFIX = "notice/";
     private static final Logger log = LoggerFactory.getLogger(Notices.class);
-    /** A notice that an earlier release has stored lacks the newer fields. */
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .build();
 
     private final NoticeBacklog backlog; // guarded by adding
     private final Clock clock;
@@ -175,7 +170,7 @@ public final class Notices implements AutoCloseable {
     private static Map<String, String> lastingTexts(List<NoticeEntry> entries) {
         return entries.stream()
                 .filter(entry -> entry.notice().isLasting())
-                .collect(Collectors.toMap(entry -> key(entry.number()), JSON::writeValueAsString));
+                .collect(Collectors.toMap(entry -> key(entry.number()), StoredJson::text));
     }
 
     private static List<String> lastingKeys(List<NoticeEntry> entries) {
@@ -338,7 +333,7 @@ public final class Notices implements AutoCloseable {
 
     private void restore(String key, String text) {
         try {
-            NoticeEntry entry = JSON.readValue(text, NoticeEntry.class);
+            NoticeEntry entry = StoredJson.parse(text, NoticeEntry.class);
             unread.put(entry.number(), entry);
             if (entry.notice().isTalk()) unreadTalk++;
         } catch (JacksonException e) {

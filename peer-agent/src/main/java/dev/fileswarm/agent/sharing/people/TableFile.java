@@ -1,24 +1,19 @@
 package dev.fileswarm.agent.sharing.people;
 
-import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The table of files as it was last seen, for when the tracker is away and no agent runs. */
 public final class TableFile {
-
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final Path file;
 
@@ -38,7 +33,7 @@ public final class TableFile {
     }
 
     public void write(Instant seenAt, String tracker, List<FileRow> rows) throws IOException {
-        PrivateFiles.write(file, JSON.writeValueAsString(new Seen(seenAt.toString(), tracker, rows)) + "\n");
+        StoredJson.write(file, new Seen(seenAt.toString(), tracker, rows));
     }
 
     boolean hasFolder() {
@@ -47,11 +42,7 @@ public final class TableFile {
 
     public Optional<Seen> read() throws IOException {
         UnusableFileException.refuseFolder(file);
-        try {
-            Seen seen = JSON.readValue(Files.readAllBytes(file), Seen.class);
-            return Optional.ofNullable(seen).filter(table -> table.rows() != null && table.seenAt() != null);
-        } catch (NoSuchFileException | JacksonException e) {
-            return Optional.empty(); // none, or one that cannot be read: the next list writes it anew
-        }
+        return StoredJson.readIfIntact(file, Seen.class)
+                .filter(table -> table.rows() != null && table.seenAt() != null);
     }
 }

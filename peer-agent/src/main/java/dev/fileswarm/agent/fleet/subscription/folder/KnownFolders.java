@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.name.ArtifactName;
@@ -19,8 +20,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Remembers in the home which subscriptions' folders have been set up. A known folder without its {@code .fileswarm} is
@@ -28,7 +27,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class KnownFolders {
     private static final Logger log = LoggerFactory.getLogger(KnownFolders.class);
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final Path file;
 
@@ -49,9 +47,8 @@ public final class KnownFolders {
         this.file = HomeFile.SUBSCRIBED_FOLDERS.in(home);
         this.hasUnrecordedFolders = !Files.exists(file) && hasHadSubscriptions;
         try {
-            if (Files.exists(file))
-                folders.addAll(JSON.readerForListOf(String.class).<List<String>>readValue(Files.readAllBytes(file)));
-        } catch (IOException | JacksonException e) {
+            if (Files.exists(file)) folders.addAll(List.of(StoredJson.read(file, String[].class)));
+        } catch (IOException e) {
             log.warn("cannot read {}, which is written anew: {}", file, e.getMessage());
         }
     }
@@ -98,7 +95,7 @@ public final class KnownFolders {
     @GuardedBy("this")
     private void save() {
         try {
-            PrivateFiles.write(file, JSON.writeValueAsString(folders) + "\n");
+            StoredJson.write(file, folders);
         } catch (IOException e) {
             log.warn("cannot record the subscribed folders: {}", e.getMessage());
         }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.fleet.subscription.state.FolderView;
@@ -33,8 +34,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The folder of one artifact, locked against other agents while it is open. Not thread-safe.
@@ -56,7 +55,6 @@ public final class SubscribedFolder implements AutoCloseable {
     public static final String OWN_FOLDER = ".fileswarm";
     public static final String CURRENT = "current";
     private static final Pattern OWN_LINK = Pattern.compile("versions/v([1-9][0-9]{0,14})");
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** The part of a {@link FileChannel} that depends on the file system's support for locks. */
     interface Lockable {
@@ -195,10 +193,10 @@ public final class SubscribedFolder implements AutoCloseable {
         if (!Files.exists(file)) return Optional.empty();
         String problem;
         try {
-            FolderRecord state = JSON.readValue(Files.readAllBytes(file), FolderRecord.class);
-            if (state != null && state.format() == FolderRecord.FORMAT) return Optional.of(state);
+            FolderRecord state = StoredJson.read(file, FolderRecord.class);
+            if (state.format() == FolderRecord.FORMAT) return Optional.of(state);
             problem = " is of another release";
-        } catch (JacksonException e) {
+        } catch (StoredJson.DamagedException e) {
             problem = " is damaged";
         }
         throw ErrorCode.FILE_UNREADABLE.exception(file + problem, "move " + path + " away, and subscribe again");
@@ -219,7 +217,7 @@ public final class SubscribedFolder implements AutoCloseable {
 
     /** Makes a new state durable. */
     public void save(FolderRecord next) throws IOException {
-        if (!next.equals(saved)) stateFile.write(JSON.writeValueAsString(next));
+        if (!next.equals(saved)) stateFile.write(StoredJson.text(next));
         saved = next;
         state = next;
     }

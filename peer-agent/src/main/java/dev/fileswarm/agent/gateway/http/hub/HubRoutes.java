@@ -32,7 +32,6 @@ public final class HubRoutes implements Route {
     private static final int MAX_SIBLINGS = 10_000;
 
     private static final String FORM = "application/x-www-form-urlencoded";
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final Snapshots snapshots;
     private final ModificationTimes times;
@@ -210,7 +209,7 @@ public final class HubRoutes implements Route {
             throw noPaths();
         }
         try {
-            JsonNode paths = JSON.readTree(body).path("paths");
+            JsonNode paths = JsonMapper.shared().readTree(body).path("paths");
             List<JsonNode> values = paths.isArray() ? paths.valueStream().toList() : List.of(paths);
             if (!values.stream().allMatch(JsonNode::isString)) throw noPaths();
             return values.stream().map(JsonNode::stringValue).toList();
@@ -240,6 +239,6 @@ public final class HubRoutes implements Route {
     }
 
     private static void send(Exchange exchange, int status, Object body) throws IOException {
-        exchange.send(status, "application/json", JSON.writeValueAsString(body));
+        exchange.send(status, "application/json", JsonMapper.shared().writeValueAsString(body));
     }
 }

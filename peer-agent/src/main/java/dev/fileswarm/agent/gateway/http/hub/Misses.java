@@ -18,7 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class Misses {
     private static final Logger log = LoggerFactory.getLogger(Misses.class);
     private static final Pattern HUB_LIBRARY_FROM_1 = Pattern.compile("\\bhf_hub/[1-9]");
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
@@ -82,6 +81,6 @@ final class Misses {
     private static void send(Exchange exchange, int status, String code, String message) throws IOException {
         exchange.setHeader("X-Error-Code", code);
         exchange.setErrorMessage(message);
-        exchange.send(status, "application/json", JSON.writeValueAsString(Map.of("error", message)));
+        exchange.send(status, "application/json", JsonMapper.shared().writeValueAsString(Map.of("error", message)));
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.DownloadEntry;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores {@link JobRecord}s in the catalogue. A record is a {@link DownloadEntry} and up to three values beside it. The
@@ -35,8 +35,6 @@ final class JobStore {
     /** A whole {@link PrivateEntry}. Earlier releases would serve the partial data of an ordinary entry to every machine. */
     private static final String PRIVATE_KEY = "download-private/";
 
-    private static final JsonMapper JSON = new JsonMapper();
-
     private final Catalogue catalogue;
 
     private record PrivateEntry(StoredRequest request, DownloadEntry.State state) {}
@@ -54,9 +52,9 @@ final class JobStore {
         if (isPrivate)
             values.put(
                     key(PRIVATE_KEY, request),
-                    JSON.writeValueAsString(new PrivateEntry(StoredRequest.of(request), encode(job.state()))));
+                    StoredJson.text(new PrivateEntry(StoredRequest.of(request), encode(job.state()))));
         else if (!request.equals(plain))
-            values.put(key(REQUEST_KEY, request), JSON.writeValueAsString(StoredRequest.of(request)));
+            values.put(key(REQUEST_KEY, request), StoredJson.text(StoredRequest.of(request)));
         if (job.problem() != null) values.put(key(PROBLEM_KEY, request), job.problem());
         if (job.hasData()) values.put(key(DATA_KEY, request), request.content());
         List<String> absent =
@@ -104,7 +102,7 @@ final class JobStore {
 
     List<JobRecord> loadAll() {
         Stream<JobRecord> privateJobs = catalogue.values(PRIVATE_KEY).values().stream()
-                .map(json -> JSON.readValue(json, PrivateEntry.class))
+                .map(json -> StoredJson.parse(json, PrivateEntry.class))
                 .map(entry -> load(entry.request().toRequest(), entry.state()));
         return Stream.concat(
                         catalogue.downloads().stream().map(entry -> load(loadRequest(entry), entry.state())),
@@ -129,7 +127,7 @@ final class JobStore {
         String json = get(REQUEST_KEY, plain);
         if (json == null) return plain;
         try {
-            FetchRequest request = JSON.readValue(json, StoredRequest.class).toRequest();
+            FetchRequest request = StoredJson.parse(json, StoredRequest.class).toRequest();
             return request.content().equals(plain.content()) ? request : plain;
         } catch (JacksonException e) {
             return plain;

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -21,12 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The folder in the home that belongs to one {@link TreeCopy}: its record, its {@link TreeMetadata}, its manifest, its patch, and a snapshot. */
 record CopyFolder(Path path) {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private static final String PATCH = "patch";
     private static final String PATCH_MANIFEST = "patch-manifest";
@@ -52,7 +50,7 @@ record CopyFolder(Path path) {
 
     /** Makes the folder describe a copy. A folder without this record is the leftover of an interrupted push or removal. */
     void save(TreeCopy copy) throws IOException {
-        PrivateFiles.write(recordFile(), JSON.writeValueAsString(copy));
+        PrivateFiles.write(recordFile(), StoredJson.text(copy));
     }
 
     boolean hasRecord() {
@@ -60,11 +58,7 @@ record CopyFolder(Path path) {
     }
 
     TreeCopy load() throws IOException {
-        try {
-            return JSON.readValue(Files.readAllBytes(recordFile()), TreeCopy.class);
-        } catch (JacksonException e) {
-            throw new IOException(recordFile() + " is damaged", e);
-        }
+        return StoredJson.read(recordFile(), TreeCopy.class);
     }
 
     /** Deletes the record first, so that a half-deleted folder is never served. */
