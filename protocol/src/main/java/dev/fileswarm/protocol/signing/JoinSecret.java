@@ -11,10 +11,12 @@ import java.util.regex.Pattern;
  * mistyped link before it contacts the tracker.
  */
 public final class JoinSecret {
+    public static final int LENGTH = 28;
+
     private static final int RANDOM_BYTES = 18;
     private static final int RANDOM_CHARACTERS = 24;
     private static final int CHECK_BYTES = 3;
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{28}");
+    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{" + LENGTH + "}");
 
     /** Tells an agent to forget the secret once it has a name. */
     private static final String INVITATION_PREFIX = "inv_";

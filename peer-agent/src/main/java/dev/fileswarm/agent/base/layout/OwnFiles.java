@@ -1,49 +1,60 @@
 package dev.fileswarm.agent.base.layout;
 
+import dev.fileswarm.protocol.TrackerFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What the program itself keeps in the home of an identity and in a tracker's folder: keys, tokens and messages. Whoever shares
- * a folder that such a one lies in does not mean them; other files that lie there are shared like any others.
+ * Recognizes the files of any home and of any tracker's data folder, which hold keys, tokens and messages, and are never shared.
+ * The user's other files in those folders are shared as usual.
  */
 public final class OwnFiles {
-    private static final Set<String> OF_HOME = Set.of(
-            "key",
-            "config.toml",
-            "config-changes.json",
-            "session.json",
-            "cluster.json",
-            "handover.json",
-            "known-peers",
-            "table.json",
-            "history",
-            "agent.json",
-            "agent.lock",
-            "store",
-            "log");
-    private static final Set<String> OF_TRACKER =
-            Set.of("operator-token", "private-key.pem", "certificate.pem", "store");
+    private static final Set<String> OF_HOME =
+            Stream.of(HomeFile.values()).map(HomeFile::relativePath).collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> OF_TRACKER = Stream.of(TrackerFile.values())
+            .map(TrackerFile::relativePath)
+            .flatMap(name -> Stream.of(name, name + TrackerFile.NEW_SUFFIX, name + TrackerFile.FORMER_SUFFIX))
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** Starts the name of a key that is being written, or that was set aside. */
+    private static final String KEY_COPY_PREFIX = HomeFile.KEY.relativePath() + ".";
 
     private OwnFiles() {}
 
     /** Whether the path is one of them, or lies below one. */
     public static boolean hold(Path path) {
-        for (Path above = path; above.getParent() != null; above = above.getParent()) {
-            if (isOne(above)) return true;
-        }
-        return false;
+        Path parent = path.getParent();
+        return parent != null && (isOne(path) || hold(parent));
     }
 
-    /** Looks at the disk only where the name is one of theirs. */
+    /** Reads the disk only if the path has one of their names. */
     public static boolean isOne(Path path) {
-        String name = path.getFileName().toString();
-        return (OF_HOME.contains(name) && has(path, "key") && has(path, "config.toml"))
-                || (OF_TRACKER.contains(name) && has(path, "operator-token"));
+        String name = String.valueOf(path.getFileName());
+        return (isNameInHome(name) && isHome(path.resolveSibling("")))
+                || (OF_TRACKER.contains(name) && isTrackerFolder(path.resolveSibling("")));
     }
 
-    private static boolean has(Path path, String neighbour) {
-        return Files.exists(path.resolveSibling(neighbour));
+    /** A crash can leave {@code .NAME123.tmp}, which was about to replace NAME. */
+    private static boolean isNameInHome(String name) {
+        return OF_HOME.contains(name.endsWith(".tmp") ? name.replaceFirst("^\\.(.+?)\\d+\\.tmp$", "$1") : name)
+                || name.startsWith(KEY_COPY_PREFIX);
+    }
+
+    /** A home may lack its settings or its key, and other programs also have a file with one of those names. */
+    private static boolean isHome(Path folder) {
+        return folder.endsWith(TrackerFile.DEFAULT_HOME)
+                || Files.exists(StoreFile.CATALOGUE.in(HomeFile.STORE.in(folder)))
+                || (Files.exists(HomeFile.KEY.in(folder))
+                        && (Files.exists(HomeFile.CONFIG.in(folder)) || Files.exists(HomeFile.CLUSTER.in(folder))));
+    }
+
+    /** The operator deletes the token to replace it, and a store that runs on its own has none. */
+    private static boolean isTrackerFolder(Path folder) {
+        return Files.exists(TrackerFile.OPERATOR_TOKEN.in(folder))
+                || Files.exists(TrackerFile.JOURNAL.in(folder))
+                || (Files.exists(TrackerFile.LAST_START.in(folder)) && Files.exists(TrackerFile.ADDRESSES.in(folder)));
     }
 }

@@ -44,6 +44,6 @@ public record TreeMetadata(Path folder) {
 
     /** One bit for each file in which a push has found no key or token. Only a cache: it may be absent, and is not synced. */
     public Path keyless() {
-        return folder.resolve("keyless-2"); // renamed whenever the search learns to find more
+        return folder.resolve("keyless-3"); // renamed whenever the search learns to find more
     }
 }

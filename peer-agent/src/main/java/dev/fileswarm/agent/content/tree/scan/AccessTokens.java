@@ -1,9 +1,10 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.protocol.signing.JoinSecret;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognizes the access tokens of common services by their prefixes. */
+/** Recognizes the access tokens of common services by their prefixes, and the secret of a join link by its checksum. */
 final class AccessTokens {
     private static final Pattern TOKEN = Pattern.compile(String.join(
             "|",
@@ -33,6 +34,7 @@ final class AccessTokens {
             while (end < text.length() && isInWord(text.charAt(end))) end++;
             if (end == at) continue;
             while (start > 0 && isInWord(text.charAt(start - 1))) start--;
+            if (end - start == JoinSecret.LENGTH && JoinSecret.isWhole(text.substring(start, end))) return true;
             if (end - start >= MIN_LENGTH
                     && token.region(start, end).matches()
                     && !PLACEHOLDER.matcher(token.group()).find()) return true;

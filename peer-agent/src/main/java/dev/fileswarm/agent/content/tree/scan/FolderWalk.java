@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.tree.scan;
 
 import com.google.errorprone.annotations.MustBeClosed;
+import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeLimits;
 import java.io.IOException;
@@ -120,7 +121,9 @@ final class FolderWalk {
             return Optional.empty();
         }
         Optional<LeftOutReason> reason = exclusions.reasonFor(location, names, status.kind() == FileStatus.Kind.FOLDER);
-        if (reason.isEmpty() && !resolved.equals(location) && options.ownFiles().test(resolved)) {
+        if (reason.isEmpty()
+                && !resolved.equals(location)
+                && (options.ownFiles().test(resolved) || OwnFiles.hold(resolved))) {
             reason = Optional.of(LeftOutReason.OWN_FILE);
         }
         if (reason.isEmpty() && status.kind() == FileStatus.Kind.SPECIAL) {

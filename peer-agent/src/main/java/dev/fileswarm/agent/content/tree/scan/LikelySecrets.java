@@ -3,6 +3,7 @@ package dev.fileswarm.agent.content.tree.scan;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.protocol.TrackerFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,8 +39,8 @@ public final class LikelySecrets {
     private static final List<String> KEY_STORE_SUFFIXES = List.of(".p12", ".pfx", ".ppk");
     private static final List<String> TEMPLATE_SUFFIXES = List.of(".dist", ".example", ".sample", ".template");
 
-    /** Such a file is as often a public certificate, so its text decides. */
-    private static final List<String> PEM_SUFFIXES = List.of(".key", ".pem");
+    /** Such a file is as often a public certificate or another program's backup, so its text decides. */
+    private static final List<String> PROBED_SUFFIXES = List.of(".key", ".pem", ".backup");
 
     /** The header must end its line, also inside a JSON string, so that source code that parses keys does not match. */
     private static final Pattern PRIVATE_KEY = Pattern.compile(
@@ -48,7 +49,7 @@ public final class LikelySecrets {
 
     private static final int PROBE_BYTES = 16 * 1024;
 
-    /** Keeps the scan of a million unchanged small files from opening each. Files with a PEM suffix are always probed. */
+    /** Keeps the scan of a million unchanged small files from opening each. Files with the suffixes above are always probed. */
     static final int MAX_PROBED_FILES = 10_000;
 
     private static final int READ_BY_GROUP_OR_OTHERS = 0b000_100_100;
@@ -114,7 +115,7 @@ public final class LikelySecrets {
             return Verdict.CREDENTIAL;
         if (name.startsWith(".env."))
             return endsWithAny(name, TEMPLATE_SUFFIXES) ? Verdict.NOT_SEARCHED : Verdict.CREDENTIAL;
-        boolean isProbed = endsWithAny(name, PEM_SUFFIXES)
+        boolean isProbed = endsWithAny(name, PROBED_SUFFIXES)
                 || (identity.sizeBytes() <= PROBE_BYTES && probedFiles++ < MAX_PROBED_FILES);
         if (!isProbed) return Verdict.NOT_SEARCHED;
         return !keyless.contains(identity) && holdsKey(location) ? Verdict.CREDENTIAL : Verdict.KEYLESS;
@@ -130,7 +131,9 @@ public final class LikelySecrets {
     private static boolean holdsKey(Path file) throws ScanException {
         try (InputStream in = Files.newInputStream(file)) {
             String text = new String(in.readNBytes(PROBE_BYTES), StandardCharsets.ISO_8859_1);
-            return (mentionsKey(text) && PRIVATE_KEY.matcher(text).find()) || AccessTokens.occurIn(text);
+            return (mentionsKey(text) && PRIVATE_KEY.matcher(text).find())
+                    || AccessTokens.occurIn(text)
+                    || text.startsWith(TrackerFile.BACKUP_MAGIC);
         } catch (IOException e) {
             throw ScanException.readFailed(file, e);
         }

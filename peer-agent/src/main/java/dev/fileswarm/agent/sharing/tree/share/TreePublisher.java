@@ -79,7 +79,7 @@ public final class TreePublisher {
             throws AgentException, IOException, InterruptedException {
         PushTarget target = parseTarget(request.name()).withStrategy(request.strategy());
         ScanOptions listing = scanOptions(request.exclude(), request.links()).withRehash(request.rehash());
-        Path source = resolveSource(Path.of(request.path()));
+        Path source = resolveSource(request);
         artifacts.moves().requireWritable(target);
         Optional<String> salt = artifacts.readers().saltForPush(target.reference());
         CopyFolder folder = trees.createFolder(salt.isPresent());
@@ -202,12 +202,14 @@ public final class TreePublisher {
                 Advice.of("give another name: ").command("push PATH NAME"));
     }
 
-    private static Path resolveSource(Path path) throws AgentException, IOException {
+    private static Path resolveSource(PushRequest request) throws AgentException, IOException {
+        Path path = Path.of(request.path());
         if (!Files.exists(path)) {
             throw ErrorCode.FILE_NOT_FOUND.exception("no such file or folder: " + path, "check the path");
         }
         Path source = path.toRealPath();
-        if (OwnFiles.hold(source)) {
+        // An import moves the folder that it has filled in the home.
+        if (!request.move() && OwnFiles.hold(source)) {
             throw ErrorCode.FILE_REFUSED.exception(
                     source + " belongs to Fileswarm itself and may hold keys", "name another file or folder");
         }
