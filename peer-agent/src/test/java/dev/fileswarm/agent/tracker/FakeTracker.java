@@ -264,7 +264,8 @@ public final class FakeTracker implements AutoCloseable {
         return response;
     }
 
-    private MockResponse respond(RecordedRequest request) {
+    /** Acts on a request, also for an interception that then loses the answer. */
+    public MockResponse respond(RecordedRequest request) {
         HttpUrl url = request.getUrl();
         try {
             if (url.encodedPath().endsWith("/events")) {

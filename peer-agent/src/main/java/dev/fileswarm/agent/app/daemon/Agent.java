@@ -62,6 +62,7 @@ import dev.fileswarm.agent.sharing.people.BanList;
 import dev.fileswarm.agent.sharing.people.ChatPins;
 import dev.fileswarm.agent.sharing.people.People;
 import dev.fileswarm.agent.sharing.people.TrackerLookups;
+import dev.fileswarm.agent.sharing.tree.share.PushRecovery;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
 import dev.fileswarm.agent.swarm.library.Library;
@@ -80,6 +81,7 @@ import java.io.OutputStream;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -200,7 +202,7 @@ public final class Agent implements AgentService, AutoCloseable {
             this.jobs = services.jobs();
             this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
             serveLeft();
-            held.startChecks(this::recheckFiles, writerCleanup(), opened);
+            held.startChecks(this::recheckFiles, () -> recoverPushes(Instant.now()), writerCleanup(), opened);
             advertising.schedule(timers);
             isComplete = true;
         } finally {
@@ -421,6 +423,10 @@ public final class Agent implements AgentService, AutoCloseable {
         stopRequested.countDown();
         presence.signOut();
         opened.close();
+    }
+
+    void recoverPushes(Instant now) {
+        if (standing.isOnline()) new PushRecovery(held.trees(), tracker.artifacts()).run(now);
     }
 
     WriterCleanup writerCleanup() {

@@ -22,6 +22,9 @@ record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shar
     /** How often files that no peer reads are checked for changes, and missing disks for their return. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(20);
 
+    /** Long enough to sign in. */
+    private static final Duration FIRST_RECOVERY = Duration.ofSeconds(2);
+
     /** Announces the stored files, and restores the trees. The library must be connected to the tracker and the pool. */
     void restore() throws IOException {
         for (SharedEntry entry : files.list()) library.announce(entry.content());
@@ -51,10 +54,15 @@ record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shar
      * Starts the periodic checks. Each has a platform thread of its own: a network folder that does not answer blocks it, and a
      * blocked virtual thread would take a processor from all others.
      */
-    void startChecks(Runnable checkFiles, WriterCleanup cleanup, OpenParts opened) {
+    void startChecks(Runnable checkFiles, Runnable recoverPushes, WriterCleanup cleanup, OpenParts opened) {
         repeat(opened.add(Timers.start("recheck shared files")), checkFiles);
         repeat(opened.add(Timers.start("recheck shared trees")), () -> trees.recheck(/* evenIfNotDue= */ false));
-        repeat(opened.add(Timers.start("withdraw removed versions")), cleanup);
+        Timers withTracker = opened.add(Timers.start("compare pushes with the tracker"));
+        withTracker.after(FIRST_RECOVERY, recoverPushes);
+        repeat(withTracker, () -> {
+            recoverPushes.run();
+            cleanup.run();
+        });
     }
 
     private static void repeat(Timers timers, Runnable check) {

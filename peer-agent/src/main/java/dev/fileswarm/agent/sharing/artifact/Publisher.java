@@ -5,7 +5,6 @@ import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PublishedVersion;
 import dev.fileswarm.agent.service.artifact.TagChange;
-import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.artifact.Phases.Phase;
 import dev.fileswarm.agent.tracker.ArtifactClient;
@@ -14,7 +13,6 @@ import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.artifact.TagHistory;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
-import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.time.Instant;
@@ -44,17 +42,6 @@ final class Publisher {
     private final Supplier<Verifier> verifiers;
     private final VersionHistory history;
     private final Clock clock;
-
-    /** The fields of a version that the caller chooses. */
-    record Draft(String tree, ContentId body, long size, long files, String message, Map<String, String> attributes) {
-
-        boolean matches(SignedVersion version) {
-            return version.tree().equals(tree)
-                    && attributes.entrySet().stream()
-                            .filter(attribute -> !TreeRequest.HINT_ATTRIBUTES.contains(attribute.getKey()))
-                            .allMatch(version.attributes().entrySet()::contains);
-        }
-    }
 
     /**
      * A wanted move.
@@ -88,8 +75,16 @@ final class Publisher {
         this.clock = clock;
     }
 
-    PublishedVersion publish(WriteAccess artifact, Draft draft, Move move) throws IOException {
-        return retryingConflicts(() -> new Attempt(artifact, move).publish(draft));
+    PublishedVersion publish(WriteAccess artifact, VersionDraft draft, Move move, PublishListener listener)
+            throws IOException {
+        return retryingConflicts(() -> {
+            try {
+                return new Attempt(artifact, move).publish(draft, listener);
+            } catch (TrackerProblemException e) {
+                if (e.status() < 500) listener.refused();
+                throw e;
+            }
+        });
     }
 
     /** Points a tag at a version that the caller has verified. */
@@ -127,15 +122,17 @@ final class Publisher {
             this.current = lastValidMove();
         }
 
-        PublishedVersion publish(Draft draft) throws IOException {
+        PublishedVersion publish(VersionDraft draft, PublishListener listener) throws IOException {
             Optional<SignedVersion> existing = reusable(draft);
             if (existing.isPresent()) {
+                listener.sending(ArtifactVersion.of(existing.get()));
                 TagChange change = point(existing.get());
                 return new PublishedVersion(
                         change.version(), false, change.moved(), change.counter(), change.superseded());
             }
             SignedTag move = signMove(signVersion(draft));
             Long superseded = supersededBy(move.version());
+            listener.sending(ArtifactVersion.of(move.version()));
             tracker.publish(move);
             history.record(move);
             return new PublishedVersion(
@@ -176,7 +173,7 @@ final class Publisher {
         }
 
         /** The version that a push reuses: the tag's own, else the newest, else another tagged one. */
-        private Optional<SignedVersion> reusable(Draft draft) throws IOException {
+        private Optional<SignedVersion> reusable(VersionDraft draft) throws IOException {
             List<SignedVersion> candidates = new ArrayList<>();
             current.ifPresent(move -> candidates.add(move.version()));
             candidates.addAll(newest());
@@ -249,7 +246,7 @@ final class Publisher {
                     artifact.key());
         }
 
-        private SignedVersion signVersion(Draft draft) {
+        private SignedVersion signVersion(VersionDraft draft) {
             // The local history counts too: a tracker restored from a backup has forgotten the newest numbers.
             long known = history.highestNumber(artifact.owner(), artifact.ownerKey(), artifact.name());
             SignedVersion version = new SignedVersion(

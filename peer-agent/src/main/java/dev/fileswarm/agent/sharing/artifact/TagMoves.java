@@ -13,12 +13,10 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.MoveAttributes;
 import java.io.IOException;
-import java.util.Map;
 
 /** Publishes versions and moves tags, as the owner or a writer. A reference without an owner means this peer's artifact. Thread-safe. */
 public final class TagMoves {
@@ -56,27 +54,16 @@ public final class TagMoves {
     /**
      * Publishes a tree as the next version and moves the target's tag to it. If the newest version or a tagged one has
      * that tree, only the tag moves.
-     *
-     * @param size the sum of the file sizes in bytes
-     * @param message empty for none
-     * @param attributes optional signed fields; an existing version is reused only if it has them, the cut list aside
      */
-    public PublishedVersion publish(
-            PushTarget target,
-            String tree,
-            ContentId body,
-            long size,
-            long files,
-            String message,
-            Map<String, String> attributes)
+    public PublishedVersion publish(PushTarget target, VersionDraft draft, PublishListener listener)
             throws AgentException, IOException {
         Reference reference = calls.withOwner(target.reference());
-        Publisher.Draft draft = new Publisher.Draft(tree, body, size, files, message, attributes);
         // Pushing the same folder again must not release a rollout that is halted or waits for its canaries.
         Strategy strategy = target.strategy().equals(Strategy.NONE) ? null : target.strategy();
         return calls.change(
                 reference,
-                () -> publisher.publish(access(reference), draft, new Publisher.Move(target.tag(), strategy)));
+                () -> publisher.publish(
+                        access(reference), draft, new Publisher.Move(target.tag(), strategy), listener));
     }
 
     /** Points a tag at the version that a reference names. A tag that already points there is left as it is. */

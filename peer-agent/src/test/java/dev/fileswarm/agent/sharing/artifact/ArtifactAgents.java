@@ -92,7 +92,10 @@ final class ArtifactAgents {
     static PublishedVersion push(Artifacts agent, String target, int seed, Strategy strategy)
             throws AgentException, IOException {
         return agent.moves()
-                .publish(PushTarget.parse(target).withStrategy(strategy), tree(seed), BODY, 9, 1, "", Map.of());
+                .publish(
+                        PushTarget.parse(target).withStrategy(strategy),
+                        new VersionDraft(tree(seed), BODY, 9, 1, "", Map.of()),
+                        _ -> {});
     }
 
     static String tree(int seed) {

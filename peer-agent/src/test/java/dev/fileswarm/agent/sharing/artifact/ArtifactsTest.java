@@ -79,7 +79,8 @@ class ArtifactsTest {
 
     @Test
     void aReceiverResolvesWhatTheOwnerPublished() throws Exception {
-        PublishedVersion first = anna.moves().publish(MODEL, tree(1), BODY, 9, 2, "first\ntry", Map.of("cuts", "c"));
+        PublishedVersion first = anna.moves()
+                .publish(MODEL, new VersionDraft(tree(1), BODY, 9, 2, "first\ntry", Map.of("cuts", "c")), _ -> {});
         PublishedVersion second = publish(anna, 2);
 
         assertThat(first.created()).isTrue();
@@ -397,7 +398,7 @@ class ArtifactsTest {
 
     @Test
     void theLastVerifiedAnswerIsUsedWhileTheTrackerIsUnreachable() throws Exception {
-        anna.moves().publish(MODEL, tree(1), BODY, 9, 1, "", Map.of("cuts", "c"));
+        anna.moves().publish(MODEL, new VersionDraft(tree(1), BODY, 9, 1, "", Map.of("cuts", "c")), _ -> {});
         ResolvedVersion cached =
                 new ResolvedVersion(resolve("anna/model").version().withoutCopyCount(), true);
         publish(anna, 2);
@@ -440,7 +441,9 @@ class ArtifactsTest {
     @Test
     void listsVersionsAndSearchesArtifacts() throws Exception {
         for (int seed = 1; seed <= 3; seed++) publish(anna, seed);
-        ben.moves().publish(PushTarget.parse("Game build+1"), tree(4), BODY, 9, 1, "", Map.of());
+        ben.moves()
+                .publish(
+                        PushTarget.parse("Game build+1"), new VersionDraft(tree(4), BODY, 9, 1, "", Map.of()), _ -> {});
 
         assertThat(ben.lookup().versions(Reference.parse("model"), 2))
                 .extracting(ArtifactVersion::number)
@@ -523,11 +526,15 @@ class ArtifactsTest {
     }
 
     private static PublishedVersion publish(Artifacts owner, int seed) throws AgentException, IOException {
-        return owner.moves().publish(MODEL, tree(seed), BODY, 9, 1, "", Map.of());
+        return owner.moves().publish(MODEL, new VersionDraft(tree(seed), BODY, 9, 1, "", Map.of()), _ -> {});
     }
 
     private PublishedVersion publishAs(String tag, int seed) throws AgentException, IOException {
-        return anna.moves().publish(PushTarget.parse("model:" + tag), tree(seed), BODY, 9, 1, "", Map.of());
+        return anna.moves()
+                .publish(
+                        PushTarget.parse("model:" + tag),
+                        new VersionDraft(tree(seed), BODY, 9, 1, "", Map.of()),
+                        _ -> {});
     }
 
     private static Reference reference(String text) {

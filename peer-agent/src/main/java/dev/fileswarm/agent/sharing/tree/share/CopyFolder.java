@@ -15,7 +15,9 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,9 +50,32 @@ record CopyFolder(Path path) {
         return folders;
     }
 
-    /** Makes the folder describe a copy. A folder without this record is the leftover of an interrupted push or removal. */
+    /** Makes the folder describe a copy. A folder without any record is the leftover of an interrupted push or removal. */
     void save(TreeCopy copy) throws IOException {
-        PrivateFiles.write(recordFile(), StoredJson.text(copy));
+        if (pending().equals(Optional.of(copy))) {
+            Files.move(pendingFile(), recordFile(), StandardCopyOption.ATOMIC_MOVE);
+        } else {
+            PrivateFiles.write(recordFile(), StoredJson.text(copy));
+            Files.deleteIfExists(pendingFile());
+        }
+    }
+
+    /** Durably records a copy whose version is about to be published. Earlier releases take such a folder for a leftover. */
+    void savePending(TreeCopy copy) throws IOException {
+        PrivateFiles.write(pendingFile(), StoredJson.text(copy));
+        PlainFiles.forceFolder(path);
+    }
+
+    Optional<TreeCopy> pending() throws IOException {
+        return Files.exists(pendingFile()) ? StoredJson.readIfIntact(pendingFile(), TreeCopy.class) : Optional.empty();
+    }
+
+    Instant pendingSince() throws IOException {
+        return Files.getLastModifiedTime(pendingFile()).toInstant();
+    }
+
+    private Path pendingFile() {
+        return path.resolve("pending.json");
     }
 
     boolean hasRecord() {
@@ -61,9 +86,12 @@ record CopyFolder(Path path) {
         return StoredJson.read(recordFile(), TreeCopy.class);
     }
 
-    /** Deletes the record first, so that a half-deleted folder is never served. */
+    /** Deletes the records first, so that a half-deleted folder is never served. */
     void delete() throws IOException {
-        if (Files.isDirectory(path)) Files.deleteIfExists(recordFile());
+        if (Files.isDirectory(path)) {
+            Files.deleteIfExists(pendingFile());
+            Files.deleteIfExists(recordFile());
+        }
         Folders.deleteRecursively(path);
     }
 

@@ -38,6 +38,8 @@ public final class SharedTrees implements AutoCloseable {
     /** The copies of all scopes, in the order in which they were added. */
     private final List<SharedTree> served = new CopyOnWriteArrayList<>();
 
+    private final PendingCopies pending = new PendingCopies();
+
     public SharedTrees(Path storeFolder, Library library, AgentLog notices) {
         this.storeFolder = storeFolder;
         this.library = library;
@@ -48,17 +50,18 @@ public final class SharedTrees implements AutoCloseable {
     public synchronized void restore() throws IOException {
         for (CopyFolder copyFolder : CopyFolder.list(storeFolder)) {
             if (copyFolder.hasRecord()) load(copyFolder).ifPresent(copy -> serve(copy, copyFolder));
-            else delete(copyFolder);
+            else pending.keepOrDelete(copyFolder);
         }
         for (SharedTree tree : served) {
             if (isSuperseded(tree)) remove(tree);
         }
     }
 
-    /** An agent that ends just after an update has recorded the new version, but not yet deleted the former record. */
+    /** An agent that ends just after an update or a push has recorded the new version, but not yet deleted the former record. */
     private boolean isSuperseded(SharedTree tree) throws IOException {
         for (SharedTree other : served) {
-            boolean isRival = other.copy().origin() == TreeCopy.Origin.DOWNLOADED
+            boolean isRival = other.copy().origin() == tree.copy().origin()
+                    && other.copy().origin() != TreeCopy.Origin.SNAPSHOT
                     && other.copy().replaces(tree.copy());
             if (isRival && other.folder().savedAt().compareTo(tree.folder().savedAt()) > 0) return true;
         }
@@ -67,7 +70,8 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Returns the words of {@code withdraw} that name no copy, for a home whose agent is not running. */
     public static List<String> namingNoStoredTree(Path storeFolder, List<String> words) throws IOException {
-        List<TreeCopy> copies = StoredTrees.list(storeFolder);
+        List<TreeCopy> copies = new ArrayList<>(StoredTrees.list(storeFolder));
+        for (CopyFolder folder : CopyFolder.list(storeFolder)) folder.pending().ifPresent(copies::add);
         return words.stream()
                 .filter(word -> copies.stream().noneMatch(copy -> copy.isNamedBy(word)))
                 .toList();
@@ -94,6 +98,32 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Stores and serves a copy whose folder is complete and synced, in place of the copies that it makes obsolete. */
     void add(TreeCopy copy, CopyFolder copyFolder) throws IOException {
+        discardPending(entry -> copy.replaces(entry.copy()));
+        store(copy, copyFolder);
+    }
+
+    PendingCopies pending() {
+        return pending;
+    }
+
+    /** Serves a pending copy whose version exists, unless a later push or a withdrawal has discarded it. */
+    void confirm(PendingCopies.Entry entry) throws IOException {
+        synchronized (pending) {
+            if (!pending.take(entry)) return;
+            pending.discard(other ->
+                    other.since().isBefore(entry.since()) && entry.copy().replaces(other.copy()));
+            store(entry.copy(), entry.folder());
+        }
+    }
+
+    /** Waits for {@link #confirm}, so that a matching copy is afterwards either gone or among the served ones. */
+    private List<TreeCopy> discardPending(Predicate<PendingCopies.Entry> condition) {
+        synchronized (pending) {
+            return pending.discard(condition);
+        }
+    }
+
+    private void store(TreeCopy copy, CopyFolder copyFolder) throws IOException {
 
         withdrawals().remove(copy.tree(), Path.of(copy.path()));
         List<SharedTree> moved = movedTo(
@@ -192,7 +222,13 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Whether a word of {@code withdraw} names a copy. */
     public boolean has(String word) {
-        return served.stream().anyMatch(tree -> tree.copy().isNamedBy(word));
+        return copies().anyMatch(copy -> copy.isNamedBy(word));
+    }
+
+    private Stream<TreeCopy> copies() {
+        return Stream.concat(
+                served.stream().map(SharedTree::copy),
+                pending.newestFirst().stream().map(PendingCopies.Entry::copy));
     }
 
     /**
@@ -201,14 +237,13 @@ public final class SharedTrees implements AutoCloseable {
      */
     public List<Share> withdraw(List<String> words) {
         List<Share> withdrawn = new ArrayList<>();
+        discardPending(entry -> entry.copy().isWithdrawnBy(words)).forEach(copy -> withdrawn.add(shareOf(copy)));
         for (SharedTree tree : served) {
             TreeCopy copy = tree.copy();
-            Predicate<String> names =
-                    copy.origin() == TreeCopy.Origin.SNAPSHOT ? copy::isNamedExactlyBy : copy::isNamedBy;
-            if (words.stream().noneMatch(names)) continue;
+            if (!copy.isWithdrawnBy(words)) continue;
             if (copy.origin() == TreeCopy.Origin.DOWNLOADED) withdrawals().add(copy.tree(), tree.realRoot());
             remove(tree);
-            withdrawn.add(shareOf(tree));
+            withdrawn.add(shareOf(copy));
         }
         return withdrawn;
     }
@@ -221,21 +256,19 @@ public final class SharedTrees implements AutoCloseable {
     public List<Share> changed() {
         return served.stream()
                 .filter(tree -> tree.changedFile().isPresent())
-                .map(SharedTrees::shareOf)
+                .map(tree -> shareOf(tree.copy()))
                 .toList();
     }
 
-    private static Share shareOf(SharedTree tree) {
-        TreeCopy copy = tree.copy();
-        ContentId body = tree.content();
+    private static Share shareOf(TreeCopy copy) {
+        ContentId body = ContentId.parse(copy.body());
         return new Share(
                 copy.reference(), copy.body(), body.sizeBytes(), body.layout().chunkCount(), copy.path());
     }
 
     /** Fails if the words name a snapshot, which {@link #withdraw} has left alone. */
     public void requireNoSnapshot(List<String> words) throws AgentException {
-        for (SharedTree tree : served) {
-            TreeCopy copy = tree.copy();
+        for (TreeCopy copy : copies().toList()) {
             if (words.stream().noneMatch(copy::isNamedBy)) continue;
             throw ErrorCode.BAD_REFERENCE.exception(
                     copy.reference() + " is served from a snapshot, which withdrawing deletes",

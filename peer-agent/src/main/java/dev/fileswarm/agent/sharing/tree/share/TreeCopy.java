@@ -141,6 +141,10 @@ public record TreeCopy(
         return isNamedExactlyBy(word) || artifact.endsWith("/" + word);
     }
 
+    boolean isWithdrawnBy(List<String> words) {
+        return words.stream().anyMatch(origin == Origin.SNAPSHOT ? this::isNamedExactlyBy : this::isNamedBy);
+    }
+
     /** Whether the word is the tree id, {@code OWNER/NAME}, or a reference with the version. */
     boolean isNamedExactlyBy(String word) {
         return word.equals(tree)

@@ -1,0 +1,13 @@
+package dev.fileswarm.agent.sharing.artifact;
+
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import java.io.IOException;
+
+/** Hears of each attempt to publish. If a publish fails after {@link #sending} and without {@link #refused}, its outcome is unknown. */
+public interface PublishListener {
+    /** The tag is about to point to this version. An exception prevents that. */
+    void sending(ArtifactVersion version) throws IOException;
+
+    /** The tracker has answered that it did not move the tag. */
+    default void refused() {}
+}

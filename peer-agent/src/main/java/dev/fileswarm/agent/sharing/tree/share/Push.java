@@ -1,0 +1,274 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.ScanResult;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.content.tree.scan.SnapshotTarget;
+import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.agent.content.tree.staging.DiskSync;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PublishedVersion;
+import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.PushWarnings;
+import dev.fileswarm.agent.service.artifact.ShrinkGuard;
+import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.sharing.artifact.PublishListener;
+import dev.fileswarm.agent.sharing.artifact.TagMoves;
+import dev.fileswarm.agent.sharing.artifact.VersionDraft;
+import dev.fileswarm.agent.swarm.tree.patch.PatchName;
+import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of one push, in their order. The process may die after any of them. Before {@link #publish}, that leaves a folder
+ * without a record, which the next start deletes. From then on it leaves a pending record, which {@link PushRecovery} settles.
+ */
+final class Push implements AutoCloseable {
+    private final SharedTrees trees;
+    private final PushRequest request;
+    private final PushTarget target;
+    private final Path source;
+    private final Optional<String> salt;
+    private final AgentListener listener;
+    private final HashProgress progress;
+    private final CopyFolder folder;
+    private final PushPatch patch;
+    private final @Nullable TreeMetadata previous;
+
+    private Optional<PatchName> patchName = Optional.empty();
+    private Optional<String> snapshotAdvice = Optional.empty();
+
+    /** The copy as it is served if the tracker has taken the last request; null while the tag has certainly not moved. */
+    private @Nullable TreeCopy pending;
+
+    private boolean isServed;
+
+    /** @param salt empty for a public artifact */
+    Push(
+            SharedTrees trees,
+            PatchBases patchBases,
+            PushRequest request,
+            PushTarget target,
+            Path source,
+            Optional<String> salt,
+            AgentListener listener)
+            throws IOException {
+        this.trees = trees;
+        this.request = request;
+        this.target = target;
+        this.source = source;
+        this.salt = salt;
+        this.listener = listener;
+        this.progress = new HashingEvents(target.name().value(), listener);
+        this.previous = trees.metadataAt(source).orElse(null);
+        this.folder = trees.createFolder(salt.isPresent());
+        this.patch = new PushPatch(patchBases, request, salt, folder, progress);
+    }
+
+    /** Hashes the source. The same read fills the patch, and makes a durable snapshot. */
+    ScanResult scan(ScanOptions listing) throws IOException, InterruptedException {
+        ScanOptions options = listing.withObserver(patch);
+        return request.snapshot() && !isMoved()
+                ? scanWithSnapshot(options)
+                : TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
+    }
+
+    /** Reports the safety warnings, and returns the finding of the guard. */
+    @Nullable
+    String review(ScanSummary summary, ShrinkGuard guard) throws AgentException {
+        String shrinkage = guard.check(request, summary);
+        PushWarnings.report(request, summary, salt.isPresent(), shrinkage, this::warn);
+        return shrinkage;
+    }
+
+    /** Completes the copy's metadata durably, because subscribers look for a source as soon as the tag moves. */
+    void store(ScanResult scan) throws IOException, InterruptedException {
+        folder.writeManifest(scan.manifest());
+        patchName = patch.finish();
+        if (!request.snapshot() && previous != null && scan.cuts() != null)
+            snapshotAdvice = SnapshotAdvice.of(previous, folder.metadata());
+        folder.sync();
+    }
+
+    void checkQuotas(ScanResult scan, PushQuotas quotas, long replacedHoldings)
+            throws AgentException, IOException, InterruptedException {
+        long contents =
+                2L + (scan.cuts() == null ? 0 : 1) + (patchName.isPresent() ? 1 : 0); // index, body, cuts, patch
+        long added = trees.has(scan.id().toString()) ? 0 : Math.max(0, contents - replacedHoldings);
+        quotas.check(added).forEach(this::warn);
+    }
+
+    /** Records the copy as pending, and then sends the signed version and the tag's move to the tracker. */
+    PublishedVersion publish(ScanResult scan, TagMoves moves) throws AgentException, IOException {
+        ScanSummary summary = scan.summary();
+        VersionDraft draft = new VersionDraft(
+                scan.id().toString(),
+                scan.body(),
+                summary.totalFileBytes(),
+                summary.fileCount(),
+                request.message(),
+                attributes(scan.cuts()));
+        try {
+            return moves.publish(target, draft, new PublishListener() {
+                @Override
+                public void sending(ArtifactVersion version) throws IOException {
+                    TreeCopy copy = TreeCopy.pushed(version, scan.cuts(), source, request);
+                    // A folder that is to be moved stays where it is after a failure, so it needs no recovery.
+                    if (!isMoved()) folder.savePending(copy);
+                    pending = copy;
+                }
+
+                @Override
+                public void refused() {
+                    pending = null;
+                }
+            });
+        } catch (AgentException e) {
+            if (pending == null) throw e;
+            throw e.reworded(
+                    e.getMessage() + "; it is unknown whether " + target.tag() + " has moved to " + pending.reference()
+                            + ", and repeating the command is safe",
+                    e.advice());
+        }
+    }
+
+    /** Serves the copy, in place of those that it makes obsolete. */
+    void serve(ScanResult scan, PublishedVersion published) throws IOException, InterruptedException {
+        ContentId cuts = scan.cuts();
+        if (!published.created()) {
+            if (cuts == null) cuts = keepSignedCutList(published.version());
+            keepSignedPatch(published.version());
+            folder.sync();
+        }
+        if (isMoved()) moveToSnapshot();
+        trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
+        isServed = true;
+    }
+
+    void advise(PublishedVersion published) throws IOException {
+        patch.explanation()
+                .filter(_ -> published.created())
+                .or(() -> snapshotAdvice)
+                .map(AgentEvent.Note::new)
+                .ifPresent(listener::on);
+        if (request.snapshot() && published.created())
+            SnapshotAdvice.ofGrowth(trees.pushed(), published.version())
+                    .map(AgentEvent.Note::new)
+                    .ifPresent(listener::on);
+    }
+
+    PushReport report(ScanResult scan, PublishedVersion published, @Nullable String shrinkage) {
+        Path servedFrom = request.snapshot() ? folder.snapshot() : source;
+        return new PushReport(
+                published.version(),
+                published.created(),
+                published.moved(),
+                published.counter(),
+                scan.bytesRead(),
+                scan.summary(),
+                servedFrom.toString(),
+                shrinkage,
+                published.superseded(),
+                patchName
+                        .filter(_ -> published.created())
+                        .map(name ->
+                                new PushReport.Patch(name.base(), name.content().sizeBytes()))
+                        .orElse(null));
+    }
+
+    /** Deletes the copy of a failed push, unless the tracker may have its version. */
+    @Override
+    public void close() throws IOException {
+        try {
+            patch.close();
+        } finally {
+            if (!isServed) {
+                if (pending == null) SharedTrees.delete(folder);
+                else trees.pending().keepOrDelete(folder);
+            }
+        }
+    }
+
+    private void warn(String text) {
+        listener.on(new AgentEvent.Warning(text));
+    }
+
+    private boolean isMoved() throws IOException {
+        return request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
+    }
+
+    private Map<String, String> attributes(@Nullable ContentId cuts) {
+        Map<String, String> attributes = new HashMap<>(request.attributes());
+        salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));
+        if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
+        patchName.ifPresent(name -> attributes.put(TreeRequest.PATCH_ATTRIBUTE, name.toString()));
+        return attributes;
+    }
+
+    /** An existing version names the patch of its first push, whose copy this push may replace. */
+    private void keepSignedPatch(ArtifactVersion version) throws IOException {
+        folder.deletePatch();
+        Optional<PatchFile> signed = trees.patchOf(version.reference());
+        if (signed.isPresent()) folder.addPatch(signed.get());
+    }
+
+    /** The same for the cut list, which the scan of a training step does not make. Returns its id. */
+    private @Nullable ContentId keepSignedCutList(ArtifactVersion version) throws IOException, InterruptedException {
+        MetadataSource signed = trees.cutListOf(version.reference()).orElse(null);
+        if (signed == null) return null;
+        signed.copyTo(folder.metadata().cuts());
+        return Files.exists(folder.metadata().cuts()) ? signed.content() : null;
+    }
+
+    /** Renames a folder into the home. The files in it keep their identities. */
+    private void moveToSnapshot() throws IOException, InterruptedException {
+        try (TreeIndex index = TreeIndex.open(folder.metadata().index())) {
+            DiskSync.sync(source, index, PathFilter.ALL);
+            Files.copy(folder.metadata().identities(), folder.snapshotIdentities());
+            Files.move(source, folder.snapshot(), StandardCopyOption.ATOMIC_MOVE);
+            folder.sync();
+        } catch (IOException e) {
+            throw StoreException.of(e, "move the snapshot to", folder.path());
+        }
+    }
+
+    /** Scans the source, and makes a durable copy of it in the home. */
+    private ScanResult scanWithSnapshot(ScanOptions options) throws IOException, InterruptedException {
+        Optional<SharedTree> earlier =
+                options.rehash() ? Optional.empty() : trees.newestSnapshot(target.name(), source);
+        try (SnapshotBase base = earlier.flatMap(SnapshotBase::open).orElse(null)) {
+            SnapshotTarget snapshot = new SnapshotTarget(
+                    folder.snapshot(), folder.snapshotIdentities(), base == null ? SnapshotTarget.Base.NONE : base);
+            ScanResult scan = TreeScanner.scanForPush(
+                    source, options, folder.metadata(), previous, snapshot, progress.as("hashing and copying"));
+            try (TreeIndex index = TreeIndex.open(folder.metadata().index())) {
+                DiskSync.sync(folder.snapshot(), index, PathFilter.ALL);
+            }
+            return scan;
+        } catch (ScanException e) {
+            throw e;
+        } catch (IOException e) {
+            throw StoreException.of(e, "write the snapshot in", folder.path());
+        }
+    }
+}
