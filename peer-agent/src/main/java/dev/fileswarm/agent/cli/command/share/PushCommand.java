@@ -47,6 +47,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -166,12 +167,13 @@ public final class PushCommand extends Command implements Resumable {
         if (!Files.exists(source))
             throw new CommandFailure(ErrorCode.FILE_NOT_FOUND, "no such file or folder: " + source, "check the path");
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
-        ScanOptions options = TreePublisher.scanOptions(scan.exclude, links);
+        List<String> exclude = scan.excludeIn(source, surroundings());
+        ScanOptions options = TreePublisher.scanOptions(exclude, links);
         PushRequest request = new PushRequest(
                 source.toString(),
                 target(source),
                 message,
-                scan.exclude,
+                exclude,
                 links,
                 snapshot,
                 rehash,

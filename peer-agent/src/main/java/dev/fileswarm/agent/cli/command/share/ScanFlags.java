@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +19,13 @@ final class ScanFlags {
 
     @Option(names = "--follow-links", description = "Take what symbolic links point to, instead of the links.")
     boolean followLinks;
+
+    /** The patterns, relative to this folder. */
+    List<String> excludeIn(Path folder, Surroundings surroundings) {
+        return exclude.stream()
+                .map(new ShellPatterns(folder, surroundings)::translate)
+                .toList();
+    }
 
     /** @param otherwise the policy without {@code --follow-links} */
     LinkPolicy links(LinkPolicy otherwise) {
