@@ -130,7 +130,7 @@ final class MemberActions {
         }
     }
 
-    private abstract static class Expulsion extends AdminAction {
+    abstract static class Expulsion extends AdminAction {
         @Parameters(paramLabel = "NAME", description = "The machine's name.")
         String machine = "";
 

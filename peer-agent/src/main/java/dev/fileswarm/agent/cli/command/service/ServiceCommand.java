@@ -84,7 +84,7 @@ public final class ServiceCommand extends CommandGroup {
         }
     }
 
-    private abstract static class Action extends Command {
+    abstract static class Action extends Command {
         Service service() throws IOException, InterruptedException {
             Installation installation = Installation.of(System.getProperties());
             if (!invocation().options().system)
