@@ -20,7 +20,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param key the blocked name's, in base64url; null for a name without one
  * @param member the blocked name's {@link Membership} when it was blocked
  */
-@TypeAlias("dev.fileswarm.tracker.peer.block.BlockDocument") // stored in each document
+@TypeAlias("dev.fileswarm.tracker.peer.BlockDocument") // stored in each document
 @Document(BlockStore.BLOCKS)
 record BlockDocument(
         @Id String id, String blocker, String blocked, String name, String key, String member, Instant since) {

@@ -12,6 +12,6 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param key the key the name had, which is banned with it; null when it had none
  * @param retired true for a key that was replaced; otherwise null
  */
-@TypeAlias("dev.fileswarm.tracker.peer.member.BanDocument") // stored in each document
+@TypeAlias("dev.fileswarm.tracker.peer.BanDocument") // stored in each document
 @Document("bans")
 record BanDocument(@MongoId(FieldType.STRING) String id, byte[] key, Instant bannedAt, Boolean retired) {}

@@ -6,7 +6,7 @@ import org.springframework.data.annotation.TypeAlias;
 import org.springframework.data.mongodb.core.mapping.Document;
 
 /** What all trackers of one store share. There is one, with a fixed id; whoever starts first makes it. */
-@TypeAlias("dev.fileswarm.tracker.peer.signing.ClusterDocument") // stored in each document
+@TypeAlias("dev.fileswarm.tracker.peer.ClusterDocument") // stored in each document
 @Document("cluster")
 record ClusterDocument(
         @Id String id,
