@@ -34,5 +34,11 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- The compiler reads the annotations of the tracker's packages. -->
+        <dependency>
+            <groupId>org.springframework.modulith</groupId>
+            <artifactId>spring-modulith-api</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>
