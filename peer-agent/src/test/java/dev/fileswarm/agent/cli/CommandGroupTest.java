@@ -57,6 +57,8 @@ class CommandGroupTest {
             admin --all               | missing argument ACTION        | admin
             service start             | choices are install, uninstall | service
             admin --uses 2 ban web    | unknown option --uses          | admin ban
+            admin --uses 2 members    | it belongs to admin invite     | admin members
+            admin                     | choices are invite,            | admin
             admin unban web db        | unexpected argument "db"       | admin unban
             admin group add gpu       | missing argument NAME          | admin group
             admin prune a/b           | missing option --keep N        | admin prune

@@ -63,7 +63,20 @@ final class UsageFailures {
         String option = first.split("=", 2)[0];
         String nearest = NearestWord.to(option, options(unmatched.getCommandLine()));
         return failure(
-                "unknown option " + option + (nearest == null ? "" : "; did you mean " + nearest + "?"), null, help);
+                "unknown option " + option + (nearest == null ? "" : "; did you mean " + nearest + "?"),
+                actionsWith(option, unmatched.getCommandLine()),
+                help);
+    }
+
+    /** Names the other actions of the same command that take the option; null if there are none. */
+    private static String actionsWith(String option, CommandLine action) {
+        CommandLine group = action.getParent();
+        if (group == null || group.getParent() == null) return null;
+        List<String> names = group.getSubcommands().values().stream()
+                .filter(other -> options(other).contains(option))
+                .map(CommandLine::getCommandName)
+                .toList();
+        return names.isEmpty() ? null : "it belongs to " + group.getCommandName() + " " + String.join(", ", names);
     }
 
     /** A {@code --} ends the options. */
@@ -90,7 +103,9 @@ final class UsageFailures {
         List<String> labels = lacking.stream().map(UsageFailures::label).toList();
         return failure(
                 "missing " + Count.named(labels.size(), "argument") + " " + String.join(" and ", labels),
-                usage(missing.getCommandLine()),
+                missing.getCommandLine().getSubcommands().isEmpty()
+                        ? usage(missing.getCommandLine())
+                        : choices(lacking.getFirst()),
                 help);
     }
 
@@ -99,10 +114,7 @@ final class UsageFailures {
         String label = label(argument);
         if ("".equals(wrong.getValue())) return empty(label, help);
         if (argument.completionCandidates() != null && wrong.getValue() != null) {
-            return failure(
-                    "invalid value \"" + wrong.getValue() + "\" for " + label,
-                    "the choices are " + String.join(", ", ValueWords.of(argument)),
-                    help);
+            return failure("invalid value \"" + wrong.getValue() + "\" for " + label, choices(argument), help);
         }
         if (wrong.getCause() instanceof TypeConversionException unreadable) {
             // A piped shell prints errors on stdout, which stays as released.
@@ -112,6 +124,10 @@ final class UsageFailures {
             return failure(unreadable.getMessage() + " for " + label, why, help);
         }
         return failure("invalid use of " + label, wrong.getMessage(), help);
+    }
+
+    private static String choices(ArgSpec argument) {
+        return "the choices are " + String.join(", ", ValueWords.of(argument));
     }
 
     private static String label(ArgSpec argument) {
