@@ -68,8 +68,11 @@ class OwnFilesTest {
 
     @Test
     void offer_shares_only_the_users_file() {
-        assertThat(JsonLines.of(
-                        anna.run("offer", shared.toString(), "--json").expect(0).out()))
+        Fileswarm.Result offered =
+                anna.run("offer", shared.toString(), "--json").expect(0);
+
+        assertThat(offered.out()).contains("paths (Fileswarm's own files)");
+        assertThat(JsonLines.of(offered.out()))
                 .filteredOn(line -> line.has("share"))
                 .map(line -> line.requiredAt("/share/name").asString())
                 .containsExactly("notes.txt");

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
@@ -24,6 +25,7 @@ final class FolderOffers {
     private final Command command;
     private long links;
     private long dotFiles;
+    private long ownFiles;
 
     FolderOffers(Command command) {
         this.command = command;
@@ -49,12 +51,14 @@ final class FolderOffers {
     void explain(Path folder) {
         links = 0;
         dotFiles = 0;
+        ownFiles = 0;
         countLeftOut(folder);
         command.output()
                 .note(Advice.of("offering the files in " + Printable.escaped(folder.toString())
                                 + " under their base names: paths are dropped, and " + Count.of(links, "link") + " and "
                                 + Count.of(dotFiles, "dot-file") + " are left out. To share the folder as a whole: ")
                         .command("push " + ShellWord.of(folder.toString())));
+        if (ownFiles > 0) command.output().note("left out " + Count.of(ownFiles, "path") + " (Fileswarm's own files)");
     }
 
     private void countLeftOut(Path folder) {
@@ -62,6 +66,7 @@ final class FolderOffers {
             for (Path child : children) {
                 if (String.valueOf(child.getFileName()).startsWith(".")) dotFiles++;
                 else if (Files.isSymbolicLink(child)) links++;
+                else if (OwnFiles.isOne(child)) ownFiles++;
                 else if (Files.isDirectory(child)) countLeftOut(child);
             }
         } catch (IOException | DirectoryIteratorException e) {

@@ -85,7 +85,7 @@ public final class IdCommand extends Command {
             throw CommandFailure.usage(
                     "cannot choose the chunks of a folder: " + folder, "leave out --chunks and --chunk-size");
         }
-        ScanResult tree = LocalTrees.scan(local, options.withExcludes(scan.excludeIn(local, surroundings())), output());
+        ScanResult tree = LocalTrees.scan(local, options.withExcludes(scan.excludeIn(local, this)), output());
         output().line(tree.id() + "  " + Printable.of(folder.toString()));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("folder", folder);

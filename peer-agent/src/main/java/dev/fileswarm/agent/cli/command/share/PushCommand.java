@@ -167,7 +167,7 @@ public final class PushCommand extends Command implements Resumable {
         if (!Files.exists(source))
             throw new CommandFailure(ErrorCode.FILE_NOT_FOUND, "no such file or folder: " + source, "check the path");
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
-        List<String> exclude = scan.excludeIn(source, surroundings());
+        List<String> exclude = scan.excludeIn(source, this);
         ScanOptions options = TreePublisher.scanOptions(exclude, links);
         PushRequest request = new PushRequest(
                 source.toString(),

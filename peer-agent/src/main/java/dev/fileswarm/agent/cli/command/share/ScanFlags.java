@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,9 +21,9 @@ final class ScanFlags {
     boolean followLinks;
 
     /** The patterns, relative to this folder. */
-    List<String> excludeIn(Path folder, Surroundings surroundings) {
+    List<String> excludeIn(Path folder, Command command) {
         return exclude.stream()
-                .map(new ShellPatterns(folder, surroundings)::translate)
+                .map(new ShellPatterns(folder, command.surroundings(), command.output()::warn)::translate)
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,13 +11,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Patterns are relative to their folder, but a shell completes paths from the working folder or from the root. This translates those. */
 @NullMarked
-record ShellPatterns(Path folder, Surroundings surroundings) {
+record ShellPatterns(Path folder, Surroundings surroundings, Consumer<String> warnings) {
     private static final Pattern GLOB_CHARACTER = Pattern.compile("[*?\\[\\\\]");
 
     /** Returns the pattern unchanged, unless it matches nothing as it stands and is a path into the folder. */
@@ -32,7 +34,10 @@ record ShellPatterns(Path folder, Surroundings surroundings) {
             if (inside == null || matchesAnything(pattern)) return pattern;
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS))
                 inside = GLOB_CHARACTER.matcher(inside).replaceAll("\\\\$0");
-            return "/" + inside + (pattern.endsWith("/") ? "/" : "");
+            String anchored = "/" + inside + (pattern.endsWith("/") ? "/" : "");
+            if (!matchesAnything(anchored))
+                warnings.accept("--exclude " + TreePaths.quote(pattern) + " matches nothing; check its spelling");
+            return anchored;
         } catch (IllegalArgumentException | IOException | UncheckedIOException e) {
             return pattern; // the scan reports a malformed pattern or an unreadable folder
         }

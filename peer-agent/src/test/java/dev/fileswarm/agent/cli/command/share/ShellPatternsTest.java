@@ -56,6 +56,15 @@ class ShellPatternsTest {
                 .isEqualTo(run("id", "a", "--exclude", "y.txt"));
     }
 
+    @Test
+    void a_mistyped_path_is_warned_of() {
+        assertThat(new CommandLineRunner(folder)
+                        .run("push", "a", "--dry-run", "--exclude", "a/privat", "--exclude", "a/lib")
+                        .err())
+                .contains("a/privat")
+                .containsOnlyOnce("matches nothing");
+    }
+
     private String run(String... arguments) {
         CommandLineRunner.Ran ran = new CommandLineRunner(folder).run(arguments);
         assertThat(ran.status()).as(ran.err()).isZero();
