@@ -222,7 +222,8 @@ class RunningDownloadTest {
         assertThat(download.await().end()).isInstanceOf(DownloadEnd.Finished.class);
         assertThat(recorder.blamed).containsOnlyKeys(new PeerName("liar"));
         // For some blocks of a chunk, or for all of one that nobody else gave to: whichever is whole first.
-        assertThat(recorder.blamed.get(new PeerName("liar"))).contains("chunk", "bad");
+        assertThat(recorder.blamed.get(new PeerName("liar")))
+                .matches("sent ([1-9][0-9]* bad blocks of chunk [01]|all of chunk [01], which failed verification)");
         part.close();
         content.assertWrittenTo(folder.resolve("got"));
     }
