@@ -63,7 +63,8 @@
         <nullaway.version>0.14.4</nullaway.version>
 
         <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
-        <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
+        <!-- 3.16.0 recompiles every module when `verify` follows `test`, because the protocol's jar then replaces its folder. -->
+        <maven-compiler-plugin.version>3.14.1</maven-compiler-plugin.version>
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
         <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
