@@ -71,7 +71,7 @@ class OwnFilesTest {
         Fileswarm.Result offered =
                 anna.run("offer", shared.toString(), "--json").expect(0);
 
-        assertThat(offered.out()).contains("paths (Fileswarm's own files)");
+        assertThat(offered.err()).contains("paths (Fileswarm's own files)");
         assertThat(JsonLines.of(offered.out()))
                 .filteredOn(line -> line.has("share"))
                 .map(line -> line.requiredAt("/share/name").asString())
@@ -80,10 +80,11 @@ class OwnFilesTest {
 
     @Test
     void an_own_file_is_refused_by_name() {
-        for (String command : List.of("push", "offer"))
-            assertThat(anna.run(command, shared + "/host/tracker/join-link", "--json")
-                            .out())
-                    .contains("file-refused");
+        for (String command : List.of("push", "offer")) {
+            Fileswarm.Result refused = anna.run(command, shared + "/host/tracker/join-link", "--json")
+                    .expect(1);
+            assertThat(refused.out() + refused.err()).contains("file-refused");
+        }
     }
 
     @Test
