@@ -49,6 +49,7 @@ record Call(Method method) {
             Map.entry("TreesService.estimate", 2),
             Map.entry("TreesService.index", 2),
             Map.entry("TreesService.resolve", 2),
+            Map.entry("TreesService.resolveReleased", 5),
             Map.entry("TreesService.tags", 2),
             Map.entry("TreesService.versions", 2),
             Map.entry("TreesService.writers", 2));

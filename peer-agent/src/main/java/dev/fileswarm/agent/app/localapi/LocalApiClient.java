@@ -2,6 +2,7 @@ package dev.fileswarm.agent.app.localapi;
 
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -36,6 +37,7 @@ public final class LocalApiClient {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int MAX_HEAD_CHARS = 8_192;
     private static final int FIRST_REVISION_WITH_PATCHES = 4;
+    private static final int FIRST_REVISION_WITH_WORKING_COPIES = 6;
 
     private final LocalApiAddress address;
     private final Duration readTimeout;
@@ -92,12 +94,13 @@ public final class LocalApiClient {
         return new Call.Request(call.route(), body, event -> deliver(event, call, arguments));
     }
 
-    /** An earlier agent refuses unknown fields, and downloads the same bytes without a patch. */
+    /** An earlier agent refuses unknown fields, and downloads the same bytes without these. */
     private Object withoutUnknownHints(Object value) {
-        return address.revision() < FIRST_REVISION_WITH_PATCHES && value instanceof FetchRequest.Tree fetch
-                ? new FetchRequest.Tree(
-                        fetch.content(), fetch.tree().withoutPatch(), fetch.destination(), fetch.options())
-                : value;
+        if (address.revision() >= FIRST_REVISION_WITH_WORKING_COPIES || !(value instanceof FetchRequest.Tree fetch))
+            return value;
+        TreeRequest tree = fetch.tree().withoutHistory();
+        if (address.revision() < FIRST_REVISION_WITH_PATCHES) tree = tree.withoutPatch();
+        return new FetchRequest.Tree(fetch.content(), tree, fetch.destination(), fetch.options());
     }
 
     private @Nullable Object exchange(Call call, Object[] arguments)

@@ -17,6 +17,7 @@ import dev.fileswarm.agent.service.event.PeerShare;
 import dev.fileswarm.agent.service.event.Transports;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +91,8 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
         List<String> include = wanted.paths().stream().map(TreeListing::pattern).toList();
         return begin(new FetchRequest.Tree(
                 version.body(),
-                TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false),
+                TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false)
+                        .chosenBy(Reference.parse(wanted.reference()), /* released= */ false),
                 target(version.name(), wanted.folder(), wanted.force()),
                 FetchOptions.DEFAULT));
     }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.service.download;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.tree.staging.HardLinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.Scope;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param hardLinks null unless the copy shares files with other versions
  * @param scopeId null for a public version
  * @param patch the name of the version's patch; null if it has none
+ * @param base the versions that this one builds on; null if it names none
+ * @param choice null if the version was asked for by its number
  */
 @NullMarked
 public record TreeRequest(
@@ -36,14 +39,22 @@ public record TreeRequest(
         boolean outsideLinks,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable HardLinks hardLinks,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scopeId,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patch) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patch,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String base,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Choice choice) {
     /** The attribute of a version that holds the content id of its cut list. */
     public static final String CUTS_ATTRIBUTE = "cuts";
 
     public static final String PATCH_ATTRIBUTE = "patch";
 
-    /** The attributes that only speed up updates, and so do not tell versions apart. */
-    public static final Set<String> HINT_ATTRIBUTES = Set.of(CUTS_ATTRIBUTE, PATCH_ATTRIBUTE);
+    /** The attribute that lists the versions whose changes a version includes. */
+    public static final String BASE_ATTRIBUTE = "base";
+
+    /** The attributes that only guide updates, and so do not tell versions apart. */
+    public static final Set<String> HINT_ATTRIBUTES = Set.of(CUTS_ATTRIBUTE, PATCH_ATTRIBUTE, BASE_ATTRIBUTE);
+
+    /** The tag that led to the version, and whether only a released version was wanted. */
+    public record Choice(String tag, boolean released) {}
 
     /**
      * Marks a copy whose files may be hard links.
@@ -79,17 +90,62 @@ public record TreeRequest(
                 outsideLinks,
                 null,
                 version.scope().toStored(),
-                version.attributes().get(PATCH_ATTRIBUTE));
+                version.attributes().get(PATCH_ATTRIBUTE),
+                version.attributes().get(BASE_ATTRIBUTE),
+                null);
     }
 
     public TreeRequest withHardLinks(HardLinks links) {
         return new TreeRequest(
-                id, artifact, version, size, files, cuts, include, exclude, outsideLinks, links, scopeId, patch);
+                id,
+                artifact,
+                version,
+                size,
+                files,
+                cuts,
+                include,
+                exclude,
+                outsideLinks,
+                links,
+                scopeId,
+                patch,
+                base,
+                choice);
+    }
+
+    /** Notes the tag, if the user's reference names one. */
+    public TreeRequest chosenBy(Reference reference, boolean released) {
+        return withHints(
+                patch,
+                base,
+                reference.selector() instanceof Reference.Tag tag ? new Choice(tag.name(), released) : null);
     }
 
     public TreeRequest withoutPatch() {
+        return withHints(null, base, choice);
+    }
+
+    /** The same files, without what only a working copy records. */
+    public TreeRequest withoutHistory() {
+        return withHints(patch, null, null);
+    }
+
+    private TreeRequest withHints(@Nullable String newPatch, @Nullable String newBase, @Nullable Choice newChoice) {
         return new TreeRequest(
-                id, artifact, version, size, files, cuts, include, exclude, outsideLinks, hardLinks, scopeId, null);
+                id,
+                artifact,
+                version,
+                size,
+                files,
+                cuts,
+                include,
+                exclude,
+                outsideLinks,
+                hardLinks,
+                scopeId,
+                newPatch,
+                newBase,
+                newChoice);
     }
 
     /** Such as {@code anna/model:v7}. */

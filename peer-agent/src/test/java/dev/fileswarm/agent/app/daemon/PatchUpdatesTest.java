@@ -211,7 +211,9 @@ class PatchUpdatesTest extends SubscriberFixture {
                 false,
                 null,
                 null,
-                fault.equals("misnamed") ? "v1/../key" : "v1/" + id);
+                fault.equals("misnamed") ? "v1/../key" : "v1/" + id,
+                null,
+                null);
 
         assertThat(get(request(version, tree, target)).bytes()).isGreaterThan(FEW_BYTES);
         assertThat(events.toString()).doesNotContain("banned");

@@ -18,6 +18,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -106,8 +107,9 @@ final class GetOptions {
     }
 
     /** Returns the request for a version of an artifact. */
-    FetchRequest request(ArtifactVersion version, Path path) {
-        TreeRequest tree = TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks);
+    FetchRequest request(Reference reference, ArtifactVersion version, Path path) {
+        TreeRequest tree = TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks)
+                .chosenBy(reference, released);
         return new FetchRequest.Tree(version.body(), tree, target(path), fetchOptions());
     }
 

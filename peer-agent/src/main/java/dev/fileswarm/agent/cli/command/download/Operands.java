@@ -219,6 +219,6 @@ final class Operands {
                 agent -> options.released
                         ? artifacts.resolveReleased(agent, reference)
                         : artifacts.resolve(agent, reference),
-                version -> options.request(version, target)));
+                version -> options.request(reference, version, target)));
     }
 }

@@ -152,7 +152,8 @@ final class Job {
         return switch (request) {
             case FetchRequest.File _ -> other instanceof FetchRequest.File;
             case FetchRequest.Tree own ->
-                other instanceof FetchRequest.Tree wanted && own.tree().equals(wanted.tree());
+                other instanceof FetchRequest.Tree wanted
+                        && own.tree().withoutHistory().equals(wanted.tree().withoutHistory());
             case FetchRequest.Chunks _ -> false;
         };
     }

@@ -106,6 +106,8 @@ class FinishedDownloadsTest {
                 false,
                 TreeRequest.HardLinks.WITHOUT_BASE,
                 null,
+                null,
+                null,
                 null);
         FetchRequest file = request("v3");
         return new FetchRequest.Tree(file.content(), tree, file.destination(), file.options());
