@@ -9,6 +9,7 @@ import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -37,6 +38,13 @@ public final class AgentHomes {
     /** A home whose agent is online. */
     public CommandLineRunner online(String name) throws IOException {
         return start(registered(name), name);
+    }
+
+    /** An online home that loses a version when its pushed files change. */
+    public CommandLineRunner onlineWithoutPushCache(String name) throws IOException {
+        CommandLineRunner home = registered(name);
+        Files.writeString(HomeFile.CONFIG.in(home.home()), "push-cache-size = \"0\"\n", StandardOpenOption.APPEND);
+        return start(home, name);
     }
 
     /** Starts the agent of a home, and waits until it is online. */

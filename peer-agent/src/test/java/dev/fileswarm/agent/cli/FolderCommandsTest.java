@@ -75,7 +75,7 @@ class FolderCommandsTest {
         assertThat(pushed.out())
                 .startsWith("pushed anna/" + name + ":v1  3 files, 1 link")
                 .endsWith(" fileswarm get anna/" + name + "\n");
-        assertThat(pushed.err()).contains("editing it makes this version unavailable");
+        assertThat(pushed.err()).doesNotContain("unavailable");
         assertThat(got.out())
                 .as(got.err())
                 .contains("anna/" + name + ":v1, 3 files")

@@ -62,6 +62,7 @@ import dev.fileswarm.agent.sharing.people.BanList;
 import dev.fileswarm.agent.sharing.people.ChatPins;
 import dev.fileswarm.agent.sharing.people.People;
 import dev.fileswarm.agent.sharing.people.TrackerLookups;
+import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
 import dev.fileswarm.agent.sharing.tree.share.PushRecovery;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
@@ -167,7 +168,8 @@ public final class Agent implements AgentService, AutoCloseable {
             Shares shares = opened.add(new Shares(sharedFiles, offers, standing, told));
 
             Path store = settings.file(HomeFile.STORE);
-            SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, told));
+            CacheBudget cacheBudget = new CacheBudget(settings.pushCacheBytes(), settings.reservedSpace());
+            SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, cacheBudget, told));
             this.held = new HeldContent(catalogue, library, sharedFiles, shares, sharedTrees);
             new Transit(store, library).restore();
             held.restore();

@@ -25,6 +25,7 @@ import java.util.function.Supplier;
  * @param host what others reach it at, beside the address that the tracker sees; empty for nothing else
  * @param limits of what is sent and received, to begin with
  * @param subscriptions those that the settings define
+ * @param pushCacheBytes the space for the caches of all folders that are pushed in place
  * @param software name and version, told to other peers
  */
 public record AgentSettings(
@@ -41,6 +42,7 @@ public record AgentSettings(
         List<Subscription> subscriptions,
         FolderSettings folders,
         DiskReserve.Size reservedSpace,
+        long pushCacheBytes,
         BucketSettings buckets,
         String software) {
     public Path file(HomeFile file) {

@@ -26,6 +26,7 @@ import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
 import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.protocol.name.PeerName;
@@ -115,6 +116,7 @@ public final class OwnAgent {
                 subscriptions(invocation, given),
                 DiskSettings.folders(config, invocation.surroundings().userHome()),
                 DiskSettings.reservedSpace(config),
+                invocation.isJob() ? 0 : pushCacheBytes(config),
                 new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
                 "fileswarm " + Program.version());
     }
@@ -130,6 +132,13 @@ public final class OwnAgent {
             all.add(subscription);
         }
         return all;
+    }
+
+    private static long pushCacheBytes(Config config) {
+        String key = "push-cache-size";
+        return config.text(key)
+                .map(text -> Sizes.parse(text, config.locate(key)))
+                .orElse(CacheBudget.DEFAULT_BYTES);
     }
 
     private static long bucketCacheBytes(Config config) {

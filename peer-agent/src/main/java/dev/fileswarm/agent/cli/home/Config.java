@@ -62,6 +62,7 @@ public final class Config {
             "recreate-folders",
             "compression",
             "bucket-cache-size",
+            "push-cache-size",
             DiskSettings.GRACE_KEY,
             DiskSettings.RESERVE_KEY,
             DiskSettings.ROOT_KEY,

@@ -17,6 +17,12 @@ public final class DiskReserve {
     public record Size(long bytes, double percent) {
         public static final Size NONE = new Size(0, 0);
 
+        /** Returns the free space of a folder's disk beyond this size, which may be negative. */
+        public long spareBytesIn(Path folder) throws IOException {
+            FileStore disk = Files.getFileStore(folder);
+            return disk.getUsableSpace() - bytesOn(disk);
+        }
+
         long bytesOn(FileStore disk) throws IOException {
             long totalBytes = disk.getTotalSpace(); // some FUSE file systems report no sizes
             return totalBytes == 0 ? 0 : bytes + (long) (totalBytes * percent / 100);

@@ -110,6 +110,11 @@ public final class TreeIndex implements AutoCloseable {
         return filesOfSize(size -> size >= BodyLayout.LARGE_FILE_BYTES);
     }
 
+    /** The first file of each segment, in index order. */
+    public Iterable<TreeEntry.File> firstFilesOfSegments() {
+        return select(IndexReader::startsSegment, IndexReader::file);
+    }
+
     /** Makes objects only of the selected entries, which is most of the cost of a pass. */
     private <T> Iterable<T> select(Predicate<IndexReader> isSelected, Function<IndexReader, T> toEntry) {
         return () -> new Lookahead<>() {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param counter the counter of the tag's move, which identifies its rollout
  * @param bytesRead how much was hashed, as opposed to known from the previous push
  * @param servedFrom the pushed path, or the snapshot of it
+ * @param cached the files of a push in place that may be edited
  * @param warning the finding of {@link ShrinkGuard#check}
  * @param superseded see {@link TagChange#superseded}
  * @param patch null unless this push has made one
@@ -25,6 +26,7 @@ public record PushReport(
         long bytesRead,
         ScanSummary summary,
         String servedFrom,
+        CacheCoverage cached,
         @Nullable String warning,
         @Nullable Long superseded,
         @Nullable Patch patch) {

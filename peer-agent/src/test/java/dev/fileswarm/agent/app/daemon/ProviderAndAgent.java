@@ -18,6 +18,7 @@ import dev.fileswarm.agent.service.subscription.FolderSettings;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
@@ -95,6 +96,7 @@ abstract class ProviderAndAgent {
                 List.of(),
                 FolderSettings.DEFAULT,
                 DiskReserve.Size.NONE,
+                CacheBudget.DEFAULT_BYTES,
                 new BucketSettings(
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),

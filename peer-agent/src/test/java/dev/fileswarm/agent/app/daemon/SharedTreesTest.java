@@ -158,6 +158,7 @@ class SharedTreesTest {
 
     @Test
     void a_changed_file_is_never_sent_the_rest_still_is_and_the_publisher_is_told() throws Exception {
+        agents.limitPushCache(0);
         ArtifactVersion version = agents.push(source, "model").version();
         Path changed = source.resolve("b.bin");
         FileTime modified = Files.getLastModifiedTime(changed);
@@ -180,6 +181,7 @@ class SharedTreesTest {
 
     @Test
     void a_file_that_no_peer_reads_is_found_changed_and_is_held_again_once_restored() throws Exception {
+        agents.limitPushCache(0);
         ArtifactVersion version = agents.push(source, "model").version();
         byte[] original = Files.readAllBytes(source.resolve("a.bin"));
 

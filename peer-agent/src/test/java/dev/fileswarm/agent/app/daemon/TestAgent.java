@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.subscription.FolderSettings;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
@@ -48,7 +49,7 @@ final class TestAgent implements AutoCloseable {
     final Agent agent;
     private final TrackerClient tracker;
 
-    private TestAgent(Path home, String name, String trackerUrl) throws Exception {
+    private TestAgent(Path home, String name, String trackerUrl, long pushCacheBytes) throws Exception {
         Files.createDirectories(home);
         this.tracker = new TrackerClient(List.of(TrackerAddress.parse(trackerUrl)), QUICK, RetryListener.NONE);
         AgentSettings settings = new AgentSettings(
@@ -65,6 +66,7 @@ final class TestAgent implements AutoCloseable {
                 List.of(),
                 FolderSettings.DEFAULT,
                 DiskReserve.Size.NONE,
+                pushCacheBytes,
                 new BucketSettings(
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),
@@ -74,7 +76,11 @@ final class TestAgent implements AutoCloseable {
     }
 
     static TestAgent start(Path home, String name, String trackerUrl) throws Exception {
-        return new TestAgent(home, name, trackerUrl);
+        return start(home, name, trackerUrl, CacheBudget.DEFAULT_BYTES);
+    }
+
+    static TestAgent start(Path home, String name, String trackerUrl, long pushCacheBytes) throws Exception {
+        return new TestAgent(home, name, trackerUrl, pushCacheBytes);
     }
 
     PeopleService people() {

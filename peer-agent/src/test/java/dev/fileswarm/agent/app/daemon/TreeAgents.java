@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.download.FetchTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
@@ -30,6 +31,7 @@ public final class TreeAgents implements AutoCloseable {
     public final FakeTracker tracker = FakeTracker.start();
     private final Path folder;
     private final Map<String, TestAgent> running = new HashMap<>();
+    private long pushCacheBytes = CacheBudget.DEFAULT_BYTES;
 
     public TreeAgents(Path folder) throws IOException {
         this.folder = folder;
@@ -37,8 +39,14 @@ public final class TreeAgents implements AutoCloseable {
 
     /** Returns the agent of a peer, which is started unless it runs. */
     public Agent agent(String name) throws Exception {
-        if (!running.containsKey(name)) running.put(name, TestAgent.start(home(name), name, tracker.url()));
+        if (!running.containsKey(name))
+            running.put(name, TestAgent.start(home(name), name, tracker.url(), pushCacheBytes));
         return running.get(name).agent;
+    }
+
+    /** Sets {@code push-cache-size} for the agents that start from now on. */
+    public void limitPushCache(long bytes) {
+        pushCacheBytes = bytes;
     }
 
     TestAgent running(String name) {

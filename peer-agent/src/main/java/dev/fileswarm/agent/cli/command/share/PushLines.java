@@ -10,6 +10,7 @@ import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
@@ -33,9 +34,14 @@ final class PushLines {
         Output output = invocation.output();
         ArtifactVersion version = report.version();
         printLeftOut(output, report.summary());
-        if (!request.snapshot() && PushAdvice.SERVED_IN_PLACE.claim(invocation, version)) {
-            output.note("served from " + report.servedFrom()
-                    + "; editing it makes this version unavailable from here (--snapshot serves a copy)");
+        if (!request.snapshot()
+                && report.cached() != CacheCoverage.ALL_FILES
+                && PushAdvice.SERVED_IN_PLACE.claim(invocation, version)) {
+            String risk = report.cached() == CacheCoverage.SMALL_FILES
+                    ? "editing a file of 1 MiB or more can make"
+                    : "editing it makes";
+            output.note("served from " + report.servedFrom() + "; " + risk
+                    + " this version unavailable from here (--snapshot serves a copy)");
         }
         PushReport.Patch patch = report.patch();
         if (patch != null)

@@ -121,6 +121,11 @@ record CopyFolder(Path path) {
         return new TreeMetadata(path);
     }
 
+    /** The folder of the {@link CopyCache}. Earlier releases ignore it, and delete it with the copy. */
+    Path cache() {
+        return path.resolve("cache");
+    }
+
     Path snapshot() {
         return path.resolve("snapshot");
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.store.Placement;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The files of a {@link TreeCopy}, seen through its open metadata. Thread-safe. */
 final class OpenCopy implements Closeable {
@@ -44,6 +46,9 @@ final class OpenCopy implements Closeable {
 
     /** The files that can change under their identities, because a program had mapped them for writing. */
     private final BitSet mapped;
+
+    @GuardedBy("this")
+    private @Nullable CachePlan cachePlan;
 
     private OpenCopy(
             TreeCopy copy,
@@ -84,6 +89,11 @@ final class OpenCopy implements Closeable {
 
     TreeIndex index() {
         return index;
+    }
+
+    synchronized CachePlan cachePlan() throws IOException {
+        if (cachePlan == null) cachePlan = new CachePlan(index, blockHashes, CachePlan.MAX_FOLDER_BYTES);
+        return cachePlan;
     }
 
     Manifest manifest() {
@@ -153,13 +163,21 @@ final class OpenCopy implements Closeable {
         }
     }
 
-    /** Whether blocks that were read have the hashes of the tree. */
-    boolean matches(BlockRun run, ByteBuffer blocks) throws IOException {
-        byte[] hashes = new byte[run.blockCount() * Digest.BYTES];
+    /** Returns the positions in the buffer of the blocks that do not have the hashes of the tree. */
+    List<Integer> wrongBlocks(ByteBuffer blocks, long bodyOffset) throws IOException {
+        int count = Math.ceilDiv(blocks.remaining(), ChunkLayout.BLOCK_BYTES);
+        byte[] expected = blockHashes.read(bodyOffset / ChunkLayout.BLOCK_BYTES, count);
+        byte[] found = new byte[expected.length];
         try (BlockHasher hasher = BlockHasher.borrow()) {
-            hasher.hash(blocks, hashes, 0);
+            hasher.hash(blocks.slice(), found, 0);
         }
-        return Arrays.equals(hashes, blockHashes(run));
+        List<Integer> wrong = new ArrayList<>();
+        for (int block = 0; block < count; block++) {
+            int from = block * Digest.BYTES;
+            int to = from + Digest.BYTES;
+            if (!Arrays.equals(found, from, to, expected, from, to)) wrong.add(block * ChunkLayout.BLOCK_BYTES);
+        }
+        return wrong;
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.content.tree.scan.SnapshotTarget;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.content.tree.staging.DiskSync;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.service.artifact.PublishedVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -62,6 +63,7 @@ final class Push implements AutoCloseable {
     private @Nullable TreeCopy pending;
 
     private boolean isServed;
+    private CacheCoverage cached = CacheCoverage.NONE;
 
     /** @param salt empty for a public artifact */
     Push(
@@ -165,6 +167,11 @@ final class Push implements AutoCloseable {
         isServed = true;
     }
 
+    /** Fills the cache while the version already spreads. The push waits for it, because the next command may edit the folder. */
+    void cache() {
+        cached = trees.fillCache(folder, request.rehash());
+    }
+
     void advise(PublishedVersion published) throws IOException {
         patch.explanation()
                 .filter(_ -> published.created())
@@ -187,6 +194,7 @@ final class Push implements AutoCloseable {
                 scan.bytesRead(),
                 scan.summary(),
                 servedFrom.toString(),
+                cached,
                 shrinkage,
                 published.superseded(),
                 patchName

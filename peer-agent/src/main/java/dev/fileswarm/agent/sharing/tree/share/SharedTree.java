@@ -9,24 +9,32 @@ import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
+import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves the body of a tree from the files of one copy. Bytes of a file whose identity has changed are sent only if they
- * still have the right hashes; otherwise the chunks that overlap the file are withdrawn, and the rest stays. Thread-safe.
+ * still have the right hashes. Otherwise a pushed copy takes them from its {@link CopyCache}. The chunks that neither has are
+ * withdrawn, and the rest stays. Thread-safe.
  */
 final class SharedTree implements ContentSource {
     /** Hears that the held chunks have changed. */
@@ -34,6 +42,8 @@ final class SharedTree implements ContentSource {
         /** Names the changed file for the first loss since the copy was last intact, and passes null otherwise. */
         void heldChanged(SharedTree tree, @Nullable String changedPath);
     }
+
+    private static final Logger log = LoggerFactory.getLogger(SharedTree.class);
 
     /** A copy is checked for changes during at most 1 % of the time. */
     private static final int CHECK_PAUSE_FACTOR = 100;
@@ -49,6 +59,7 @@ final class SharedTree implements ContentSource {
     private final List<MetadataSource> metadata;
     private final Optional<MetadataSource> patch;
     private final CopyHandle handle;
+    private final CopyCache cache;
     private final Listener listener;
 
     @GuardedBy("this")
@@ -63,14 +74,17 @@ final class SharedTree implements ContentSource {
 
     private volatile boolean wasRead;
 
-    /** The file whose change was noticed last; null while the copy is intact. */
+    /** Whether a changed file has been noticed, even one that the cache makes up for. */
+    private volatile boolean isEdited;
+
+    /** The last file whose change has cost chunks; null while all are held. */
     private volatile @Nullable String changedFile;
 
     // Used by the thread that calls check().
     private final Map<Integer, FileIdentity> rejected = new HashMap<>();
     private long nextCheckNanos = System.nanoTime();
 
-    SharedTree(TreeCopy copy, CopyFolder folder, Listener listener) {
+    SharedTree(TreeCopy copy, CopyFolder folder, CacheBudget budget, Listener listener) {
         this.copy = copy;
         this.body = ContentId.parse(copy.body());
         this.folder = folder;
@@ -85,6 +99,7 @@ final class SharedTree implements ContentSource {
                                 ContentId.parse(copy.cuts()), folder.metadata().cuts()));
         this.patch = folder.patch().map(MetadataSource::new);
         this.handle = new CopyHandle(copy, root, folder);
+        this.cache = new CopyCache(folder.cache(), budget);
         this.listener = listener;
         this.corrupt = ChunkSet.none(body.layout().chunkCount());
         this.held = copy.missingSinceMillis() == 0 ? copy.chunks() : corrupt.copy();
@@ -140,6 +155,10 @@ final class SharedTree implements ContentSource {
         return Optional.ofNullable(changedFile);
     }
 
+    boolean hasChanged() {
+        return isEdited || changedFile != null;
+    }
+
     boolean isDoubted() {
         return isDoubted;
     }
@@ -171,21 +190,60 @@ final class SharedTree implements ContentSource {
                     lease.copy().read(into, body.layout().offsetOf(run));
             boolean isTrusted =
                     suspects.isEmpty() && !isDoubted && !lease.copy().hasMappedFiles();
-            if (isTrusted || lease.copy().matches(run, blocks)) return;
-            withdraw(run.chunk(), suspects);
+            if (isTrusted || repair(lease.copy(), blocks, body.layout().offsetOf(run))) return;
+            withdraw(lease.copy(), run.chunk(), suspects);
             throw new ChunkWithdrawnException();
         }
     }
 
+    /** Replaces wrong blocks with cached ones, and returns whether all are right now. */
+    private boolean repair(OpenCopy open, ByteBuffer blocks, long bodyOffset) throws IOException {
+        List<Integer> wrong = open.wrongBlocks(blocks, bodyOffset);
+        if (wrong.isEmpty()) return true;
+
+        isEdited = true;
+        if (!mayServeFromCache()) return false;
+
+        for (int position : wrong) {
+            ByteBuffer block = blocks.slice(position, Math.min(ChunkLayout.BLOCK_BYTES, blocks.limit() - position));
+            if (!cache.read(open, block, bodyOffset + position)) return false;
+        }
+        return true;
+    }
+
+    /** Deleting the whole folder retracts its version. */
+    private boolean mayServeFromCache() {
+        return isPushedInPlace() && Files.exists(root);
+    }
+
+    private boolean isPushedInPlace() {
+        return copy.origin() == TreeCopy.Origin.PUSHED;
+    }
+
+    /** Returns the chunks that cannot be served without a file. */
+    private List<ChunkIndex> chunksNeeding(OpenCopy open, TreeEntry.File file) throws IOException {
+        List<ChunkIndex> overlapping = BodyRange.chunksOf(body, file).toList();
+        if (!mayServeFromCache()) return overlapping;
+
+        List<ChunkIndex> uncached = new ArrayList<>();
+        for (ChunkIndex chunk : overlapping) {
+            long start = body.layout().chunkOffset(chunk);
+            long end = start + body.layout().chunkLength(chunk);
+            if (!cache.covers(open, Math.max(start, file.bodyOffset()), Math.min(end, file.bodyEnd())))
+                uncached.add(chunk);
+        }
+        return uncached;
+    }
+
     /** Of several suspects only one may be at fault, so only the chunk is withdrawn until the next {@link #check}. */
-    private void withdraw(ChunkIndex chunk, List<TreeEntry.File> suspects) {
+    private void withdraw(OpenCopy open, ChunkIndex chunk, List<TreeEntry.File> suspects) throws IOException {
         ChunkSet rest;
         synchronized (this) {
             if (suspects.isEmpty()) corrupt.add(chunk);
             rest = held.copy();
         }
         rest.remove(chunk);
-        if (suspects.size() == 1) BodyRange.chunksOf(body, suspects.getFirst()).forEach(rest::remove);
+        if (suspects.size() == 1) chunksNeeding(open, suspects.getFirst()).forEach(rest::remove);
         hold(
                 rest,
                 suspects.isEmpty()
@@ -218,11 +276,38 @@ final class SharedTree implements ContentSource {
                 FIRST_PAUSE_NANOS_PER_INDEX_BYTE * metadata.getFirst().content().sizeBytes();
     }
 
-    /** Checks the files if that is due, and closes the metadata if no peer has read since the last call. */
+    /** Takes over the cache of a copy that this one makes obsolete. Call this before the tree is served. */
+    void inheritCache(SharedTree former) {
+        if (isPushedInPlace() && former.isPushedInPlace() && copy.scope().equals(former.copy.scope()))
+            cache.inherit(former.cache);
+    }
+
+    /** Completes the cache of a copy that was pushed in place. A failure costs only the cache. */
+    CacheCoverage fillCache() {
+        if (!isPushedInPlace()) return CacheCoverage.NONE;
+
+        try (CopyHandle.Lease lease = handle.lease()) {
+            return cache.fill(lease.copy());
+        } catch (IOException | UncheckedIOException e) {
+            log.info("cannot fill the cache of {}: {}", copy.reference(), e.toString());
+            return CacheCoverage.NONE;
+        }
+    }
+
+    void clearCache() {
+        try {
+            cache.clear();
+        } catch (IOException e) {
+            log.warn("cannot delete the cache of {}: {}", copy.reference(), e.toString());
+        }
+    }
+
+    /** Fills the cache and checks the files if that is due, and closes the metadata if no peer has read since the last call. */
     void maintain(boolean evenIfNotDue) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         try {
             if (!evenIfNotDue && startNanos - nextCheckNanos < 0) return;
+            fillCache();
             check();
             nextCheckNanos = startNanos + CHECK_PAUSE_FACTOR * (System.nanoTime() - startNanos);
         } finally {
@@ -231,25 +316,31 @@ final class SharedTree implements ContentSource {
         }
     }
 
-    /** Withdraws the chunks of changed files, and holds those of restored files again. */
+    /** Withdraws the uncached chunks of changed files, and holds those of restored files again. */
     private void check() throws IOException, InterruptedException {
         ChunkSet intact = copy.chunks();
         PathFilter filter = PathFilter.of(copy.include(), copy.exclude());
         String firstChanged = null;
+        boolean hasEdits = false;
         try (CopyHandle.Lease lease = handle.lease()) {
             for (TreeEntry.File file : lease.copy().index().files()) {
                 if (Thread.interrupted()) throw new InterruptedException("checking " + root);
                 if (file.sizeBytes() == 0
                         || !filter.selects(file)
                         || lease.copy().isIntact(file, rejected)) continue;
-                BodyRange.chunksOf(body, file).forEach(intact::remove);
-                if (firstChanged == null) firstChanged = TreePaths.quote(file.path());
+                hasEdits = true;
+                List<ChunkIndex> lost = chunksNeeding(lease.copy(), file);
+                lost.forEach(intact::remove);
+                if (firstChanged == null && !lost.isEmpty()) firstChanged = TreePaths.quote(file.path());
             }
         }
+        isEdited = hasEdits;
         hold(intact, firstChanged);
     }
 
     private void hold(ChunkSet chunks, @Nullable String changedPath) {
+        if (cache.isClosed()) return; // this copy is being replaced, which is no loss to report
+
         boolean wasIntact;
         synchronized (this) {
             chunks.removeAll(corrupt);
@@ -262,6 +353,7 @@ final class SharedTree implements ContentSource {
     }
 
     void close() {
+        cache.close();
         handle.close();
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.Notice;
@@ -33,6 +34,7 @@ public final class SharedTrees implements AutoCloseable {
     private final Path storeFolder;
 
     private final Library library;
+    private final CacheBudget cacheBudget;
     private final AgentLog notices;
 
     /** The copies of all scopes, in the order in which they were added. */
@@ -40,9 +42,10 @@ public final class SharedTrees implements AutoCloseable {
 
     private final PendingCopies pending = new PendingCopies();
 
-    public SharedTrees(Path storeFolder, Library library, AgentLog notices) {
+    public SharedTrees(Path storeFolder, Library library, CacheBudget cacheBudget, AgentLog notices) {
         this.storeFolder = storeFolder;
         this.library = library;
+        this.cacheBudget = cacheBudget;
         this.notices = notices;
     }
 
@@ -102,6 +105,21 @@ public final class SharedTrees implements AutoCloseable {
         store(copy, copyFolder);
     }
 
+    /**
+     * Fills the cache of a copy that has just been added. Folders that are gone give up theirs if space is short.
+     *
+     * @param afresh whether to distrust what earlier pushes have cached
+     */
+    CacheCoverage fillCache(CopyFolder copyFolder, boolean afresh) {
+        for (SharedTree tree : served) {
+            if (tree.copy().missingSinceMillis() != 0 && cacheBudget.isShort()) tree.clearCache();
+        }
+        Optional<SharedTree> added =
+                served.stream().filter(tree -> tree.folder().equals(copyFolder)).findFirst();
+        if (afresh) added.ifPresent(SharedTree::clearCache);
+        return added.map(SharedTree::fillCache).orElse(CacheCoverage.NONE);
+    }
+
     PendingCopies pending() {
         return pending;
     }
@@ -135,8 +153,9 @@ public final class SharedTrees implements AutoCloseable {
                     .filter(other -> copy.replaces(other.copy()) || moved.contains(other))
                     .toList();
             copyFolder.save(copy);
-            SharedTree tree = new SharedTree(copy, copyFolder, this::heldChanged);
+            SharedTree tree = new SharedTree(copy, copyFolder, cacheBudget, this::heldChanged);
             tree.postponeFirstCheck();
+            obsolete.forEach(tree::inheritCache);
             serve(tree);
         }
         obsolete.forEach(this::remove);
@@ -255,7 +274,7 @@ public final class SharedTrees implements AutoCloseable {
     /** Returns the copies in which a changed file has been noticed. */
     public List<Share> changed() {
         return served.stream()
-                .filter(tree -> tree.changedFile().isPresent())
+                .filter(SharedTree::hasChanged)
                 .map(tree -> shareOf(tree.copy()))
                 .toList();
     }
@@ -276,7 +295,7 @@ public final class SharedTrees implements AutoCloseable {
         }
     }
 
-    /** Says what has happened to the files from which a version was pushed; empty if they are intact, or if it was not. */
+    /** Says what has happened to the files from which a version was pushed; empty if all are still served, or if it was not. */
     public Optional<String> changeSincePush(String reference) {
         return served.stream()
                 .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED
@@ -370,7 +389,7 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     private void serve(TreeCopy copy, CopyFolder copyFolder) {
-        serve(new SharedTree(copy, copyFolder, this::heldChanged));
+        serve(new SharedTree(copy, copyFolder, cacheBudget, this::heldChanged));
     }
 
     private void serve(SharedTree tree) {

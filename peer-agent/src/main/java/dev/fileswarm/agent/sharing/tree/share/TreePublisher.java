@@ -73,6 +73,7 @@ public final class TreePublisher {
                 published = push.publish(scan, artifacts.moves());
                 push.serve(scan, published);
             }
+            push.cache();
             push.advise(published);
             return push.report(scan, published, shrinkage);
         } catch (ScanException e) {

@@ -54,7 +54,7 @@ class RolloutCommandsTest {
     void start(@TempDir Path shared) throws IOException {
         homes = new AgentHomes(shared);
         rollouts = homes.tracker().rollouts;
-        anna = homes.online("anna");
+        anna = homes.onlineWithoutPushCache("anna");
         ben = homes.online("ben");
     }
 

@@ -227,11 +227,12 @@ class SharingCommandsTest {
 
     @Test
     void a_pushed_folder_that_has_changed_is_marked_on_a_terminal_and_in_json() throws IOException {
-        CommandLineRunner dora = homes.online("dora");
+        CommandLineRunner dora = homes.onlineWithoutPushCache("dora");
         var terminal =
                 new CommandLineRunner(dora.home().getParent()).onTerminal(200).with("NO_COLOR", "1");
         file("site/page", "first");
-        AgentHomes.succeed(dora, "push", folder.resolve("site").toString());
+        assertThat(dora.run("push", folder.resolve("site").toString()).err())
+                .contains("editing it makes this version unavailable");
         assertThat(terminal.run("shares").out()).contains("dora/site:v1  pushed");
 
         file("site/page", "second");

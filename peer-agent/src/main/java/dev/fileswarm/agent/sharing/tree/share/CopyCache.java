@@ -1,0 +1,201 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.service.artifact.CacheCoverage;
+import dev.fileswarm.agent.sharing.tree.share.CachePlan.Piece;
+import java.io.File;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the bytes of a copy that was pushed in place, so that its version survives edits. Each piece of the {@link CachePlan} is a
+ * file that is named by its key. The files lie in the {@link CopyFolder}, so they serve only that copy and are deleted with it.
+ * Nothing is synced, and every block is verified when it is read. Thread-safe.
+ */
+final class CopyCache {
+    private static final Logger log = LoggerFactory.getLogger(CopyCache.class);
+
+    private final Path folder;
+    private final CacheBudget budget;
+
+    /** Held while the user's files are read. That may block for long, so {@link #close} does not wait for it. */
+    private final Object filling = new Object();
+
+    private volatile boolean isClosed;
+
+    CopyCache(Path folder, CacheBudget budget) {
+        this.folder = folder;
+        this.budget = budget;
+        budget.setUsed(folder, storedBytes());
+    }
+
+    /** Takes over the pieces of the version that this one replaces, and closes its cache. The next fill deletes those it cannot use. */
+    void inherit(CopyCache former) {
+        synchronized (former) {
+            try {
+                Files.move(former.folder, folder);
+                budget.transfer(former.folder, folder);
+            } catch (IOException e) {
+                log.debug("no cache is taken over from {}: {}", former.folder, e.toString());
+            }
+            former.close();
+        }
+    }
+
+    /** Stores the missing pieces that the budget allows and whose files are unchanged. An interrupt ends it early. */
+    CacheCoverage fill(OpenCopy copy) throws IOException {
+        if (budget.isZero()) {
+            clear();
+            return CacheCoverage.NONE;
+        }
+        synchronized (filling) {
+            try {
+                CachePlan plan = copy.cachePlan();
+                Set<String> stored = store(copy, makeRoom(plan));
+                return plan.coverage(piece -> stored.contains(piece.key()));
+            } catch (IOException e) {
+                recordSize(storedBytes());
+                throw e;
+            }
+        }
+    }
+
+    /** Returns the distinct pieces that the budget allows, and deletes all others. */
+    private synchronized Collection<Piece> makeRoom(CachePlan plan) throws IOException {
+        if (isClosed) return List.of();
+        if (!Files.isDirectory(folder)) {
+            clear();
+            Files.createDirectory(folder);
+        }
+        long leftBytes = budget.grant(folder, plan.sizeBytes());
+        Map<String, Piece> allowed = new LinkedHashMap<>();
+        for (Piece piece : plan.pieces()) {
+            if (allowed.containsKey(piece.key())) continue;
+            leftBytes -= piece.sizeBytes();
+            if (leftBytes < 0) break;
+            allowed.put(piece.key(), piece);
+        }
+        for (File file : files()) {
+            if (!allowed.containsKey(file.getName())) Folders.deleteRecursively(file.toPath());
+        }
+        return allowed.values();
+    }
+
+    /** Returns the keys of the pieces that are stored afterwards. */
+    private Set<String> store(OpenCopy copy, Collection<Piece> pieces) throws IOException {
+        Set<String> stored = new HashSet<>();
+        long sizeBytes = 0;
+        try (Arena arena = Arena.ofConfined()) {
+            ByteBuffer buffer = arena.allocate(CachePlan.MAX_PIECE_BYTES).asByteBuffer();
+            for (Piece piece : pieces) {
+                if (!has(piece) && !tryStore(copy, piece, buffer)) continue;
+                stored.add(piece.key());
+                sizeBytes += piece.sizeBytes();
+            }
+        }
+        recordSize(sizeBytes);
+        return stored;
+    }
+
+    private boolean tryStore(OpenCopy copy, Piece piece, ByteBuffer buffer) throws IOException {
+        if (isClosed || Thread.currentThread().isInterrupted()) return false;
+
+        ByteBuffer blocks = buffer.slice(0, piece.sizeBytes());
+        boolean isTrusted = copy.read(blocks.slice(), piece.offset()).isEmpty() && !copy.hasMappedFiles();
+        if (!isTrusted && !copy.wrongBlocks(blocks, piece.offset()).isEmpty()) return false;
+
+        synchronized (this) {
+            if (isClosed) return false;
+            Path path = fileOf(piece);
+            if (Files.exists(path)) Folders.deleteRecursively(path);
+            try (SteadyFile file = SteadyFile.openOrCreate(path)) {
+                file.write(blocks, 0);
+            }
+            return true;
+        }
+    }
+
+    /** Whether all of a range of the body is stored. */
+    boolean covers(OpenCopy copy, long from, long to) throws IOException {
+        long offset = from;
+        while (offset < to) {
+            Optional<Piece> piece = storedPieceAt(copy, offset);
+            if (piece.isEmpty()) return false;
+            offset = piece.get().end();
+        }
+        return true;
+    }
+
+    /** Reads one block of the body, and returns whether it was there and right. A damaged piece is deleted. */
+    boolean read(OpenCopy copy, ByteBuffer block, long bodyOffset) throws IOException {
+        Piece piece = storedPieceAt(copy, bodyOffset).orElse(null);
+        if (piece == null) return false;
+
+        Path file = fileOf(piece);
+        try {
+            SteadyFile.readOnce(file, block.slice(), bodyOffset - piece.offset());
+            if (copy.wrongBlocks(block, bodyOffset).isEmpty()) return true;
+            log.warn("deleting {}, which is damaged", file);
+            Files.delete(file);
+        } catch (IOException e) {
+            log.warn("cannot use {}: {}", file, e.toString());
+        }
+        return false;
+    }
+
+    private Optional<Piece> storedPieceAt(OpenCopy copy, long offset) throws IOException {
+        return copy.cachePlan().pieceAt(offset).filter(this::has);
+    }
+
+    /** A piece that is being written, or whose writing was cut short, has another size. */
+    private boolean has(Piece piece) {
+        return fileOf(piece).toFile().length() == piece.sizeBytes();
+    }
+
+    private Path fileOf(Piece piece) {
+        return folder.resolve(piece.key());
+    }
+
+    private List<File> files() {
+        File[] files = folder.toFile().listFiles();
+        return files == null ? List.of() : List.of(files);
+    }
+
+    private long storedBytes() {
+        return files().stream().mapToLong(File::length).sum();
+    }
+
+    private synchronized void recordSize(long sizeBytes) {
+        if (!isClosed) budget.setUsed(folder, sizeBytes);
+    }
+
+    /** Deletes all pieces. */
+    synchronized void clear() throws IOException {
+        if (isClosed) return;
+        Folders.deleteRecursively(folder);
+        recordSize(0);
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Ends all writing, so that the folder can be deleted, and returns its space to the budget. */
+    synchronized void close() {
+        recordSize(0);
+        isClosed = true;
+    }
+}
