@@ -29,6 +29,8 @@ final class Connection implements AutoCloseable {
         ERR,
         /** Names one of those two. The reply is empty, or has the stream's error and whether its reader has gone. */
         FLUSH,
+        /** Has the client put a question to its user. The reply has no field at the end of the input. */
+        QUESTION,
         /** Asks for the terminal's width. */
         COLUMNS,
         /** What remains of the command if the agent exits. */

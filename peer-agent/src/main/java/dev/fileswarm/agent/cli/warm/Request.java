@@ -22,9 +22,10 @@ record Request(
         String umask,
         boolean outIsTerminal,
         boolean errIsTerminal,
+        boolean isPerson,
         List<String> arguments,
         Map<String, String> environment) {
-    /** These neither prompt, start programs, lock files nor hold a tree's index. {@code packaging/lib/launch.sh} has the same list. */
+    /** These neither read their input, start programs, lock files nor hold a tree's index. {@code packaging/lib/launch.sh} has the same list. */
     static final List<String> COMMANDS =
             List.of("get", "list", "pull", "push", "rollback", "rollout", "search", "status", "versions", "who");
 
@@ -46,6 +47,7 @@ record Request(
                 ProcessTraits.umask(),
                 client.outIsTerminal(),
                 client.errIsTerminal(),
+                client.answers().isPerson(),
                 arguments,
                 client.environment());
     }
@@ -80,6 +82,7 @@ record Request(
         List<String> fields = new ArrayList<>(List.of(calledAs, userHome, workingFolder, umask));
         fields.add(Boolean.toString(outIsTerminal));
         fields.add(Boolean.toString(errIsTerminal));
+        fields.add(Boolean.toString(isPerson));
         fields.add(Integer.toString(arguments.size()));
         fields.addAll(arguments);
         environment.forEach((name, value) -> fields.addAll(List.of(name, value)));
@@ -93,6 +96,7 @@ record Request(
                 fields.next(),
                 fields.next(),
                 fields.next(),
+                Boolean.parseBoolean(fields.next()),
                 Boolean.parseBoolean(fields.next()),
                 Boolean.parseBoolean(fields.next()),
                 Stream.generate(fields::next)

@@ -106,6 +106,7 @@ public final class WarmClient {
         switch (message.kind()) {
             case OUT, ERR -> write(message);
             case FLUSH -> flush(Kind.valueOf(fields.getFirst()));
+            case QUESTION -> ask(fields.getFirst());
             case COLUMNS ->
                 agent.send(
                         Kind.REPLY,
@@ -116,6 +117,17 @@ public final class WarmClient {
             }
             default -> throw new IOException("unexpected message " + message.kind());
         }
+    }
+
+    /** On another thread, so that the relay still notices Ctrl-C and the agent's exit. */
+    private void ask(String question) {
+        writeHeld();
+        Thread.ofPlatform()
+                .daemon()
+                .name("warm question")
+                .start(() -> agent.send(
+                        Kind.REPLY,
+                        surroundings.answers().ask(question).stream().toList()));
     }
 
     private void writeHeld() {

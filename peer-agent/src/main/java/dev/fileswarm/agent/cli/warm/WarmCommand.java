@@ -101,7 +101,7 @@ final class WarmCommand {
                 new ClientStream(Kind.OUT).printer(),
                 err,
                 in,
-                Answers.from(in, err, /* isPerson= */ false),
+                new ClientAnswers(request.isPerson()),
                 request.environment(),
                 Path.of(request.userHome()),
                 Path.of(request.workingFolder()),
@@ -112,6 +112,26 @@ final class WarmCommand {
                         .map(Integer::parseInt)
                         .orElse(WIDTH_WITHOUT_CLIENT),
                 program.inAgent(request.calledAs(), remainder -> tell(Kind.CHECKPOINT, remainder)));
+    }
+
+    private final class ClientAnswers implements Answers {
+        private final boolean isPerson;
+
+        ClientAnswers(boolean isPerson) {
+            this.isPerson = isPerson;
+        }
+
+        @Override
+        public boolean isPerson() {
+            return isPerson;
+        }
+
+        @Override
+        public Optional<String> ask(String question) {
+            return WarmCommand.this
+                    .ask(Kind.QUESTION, question)
+                    .flatMap(fields -> fields.stream().findFirst());
+        }
     }
 
     /** A flush, as in {@link PrintStream#checkError}, waits for the client's writes and reports their failure. */
