@@ -135,7 +135,6 @@ public final class FakeArtifacts {
         if (path.size() == 1) return FakeTracker.page(url, list(url));
         if (path.getLast().equals("sequence") && path.size() == 4)
             return sequence(artifacts.get(key(path.get(1), path.get(2))));
-        if (path.get(3).equals("readers")) throw new FakeTracker.Refusal(404, "readers-not-found");
         if (path.get(3).equals("writers")) return writers(path.get(1), path.get(2));
         Artifact artifact = existing(path.get(1), path.get(2));
         if (path.get(3).equals("tags")) {

@@ -58,6 +58,7 @@ public final class FakeTracker implements AutoCloseable {
     public final FakeArtifacts artifacts = new FakeArtifacts(this::peer, this::completeCopies);
     public final FakeAssignments assignments = new FakeAssignments(artifacts, people);
     public final ScriptedRollouts rollouts = new ScriptedRollouts(artifacts);
+    private final FakeReaders readers = new FakeReaders(this);
     private final MockWebServer server = new MockWebServer();
     private final Map<String, FakePeer> peers = new TreeMap<>();
     private final Map<String, String> tokens = new LinkedHashMap<>();
@@ -313,6 +314,13 @@ public final class FakeTracker implements AutoCloseable {
     private Object answer(RecordedRequest request, List<String> path) {
         Map<String, Object> body = body(request);
         String last = path.getLast();
+        if (path.size() == 4 && path.getFirst().equals("artifacts")) {
+            if (last.equals("grants")) return readers.grant(path.get(1), path.get(2), signedIn(request));
+            if (last.equals("readers"))
+                return request.getMethod().equals("PUT")
+                        ? readers.set(own(request, path.get(1)).name, path.get(2), body)
+                        : readers.get(path.get(1), path.get(2));
+        }
         return switch (request.getMethod() + " " + path.getFirst()) {
             case "GET tracker" -> info();
             case "POST challenges" -> challenge(body);

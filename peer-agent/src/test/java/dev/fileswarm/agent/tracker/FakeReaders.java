@@ -1,0 +1,63 @@
+package dev.fileswarm.agent.tracker;
+
+import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.signing.Grant;
+import dev.fileswarm.protocol.signing.PeerKey;
+import dev.fileswarm.protocol.signing.Scope;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The lists of readers and the grants of {@link FakeTracker}. Only the owner and the listed machines get a grant. Hides no artifact. */
+final class FakeReaders {
+    private final FakeTracker tracker;
+    private final Map<List<String>, List<?>> lists = new ConcurrentHashMap<>();
+
+    FakeReaders(FakeTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    Object set(String owner, String name, Map<String, Object> body) {
+        lists.put(List.of(owner, name), (List<?>) body.get("readers"));
+        return get(owner, name);
+    }
+
+    Object get(String owner, String name) {
+        List<?> readers = namesOf(owner, name).stream()
+                .map(reader -> Map.of("name", reader, "key", tracker.peer((String) reader).key, "stale", false))
+                .toList();
+        return Map.of(
+                "owner",
+                owner,
+                "name",
+                name,
+                "readers",
+                readers,
+                "salt",
+                saltOf(name),
+                "epoch",
+                1,
+                "earlierEpochs",
+                List.of());
+    }
+
+    Object grant(String owner, String name, FakeTracker.FakePeer caller) {
+        if (!namesOf(owner, name).contains(caller.name) && !caller.name.equals(owner))
+            throw new FakeTracker.Refusal(404, "readers-not-found");
+        Scope scope = Scope.ofVersion(owner, name, Map.of(Scope.ATTRIBUTE, saltOf(name)));
+        Instant expiry = Instant.now().plus(Duration.ofDays(1));
+        return Map.of("grant", Grant.issue(scope, PeerKey.parse(caller.key), 1, expiry, tracker.cluster::sign));
+    }
+
+    private List<?> namesOf(String owner, String name) {
+        List<?> names = lists.get(List.of(owner, name));
+        if (names == null) throw new FakeTracker.Refusal(404, "readers-not-found");
+        return names;
+    }
+
+    private static String saltOf(String name) {
+        return Digest.sha256(name).toString().substring(0, 32);
+    }
+}
