@@ -1,10 +1,13 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.artifact.PruneReport;
+import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
@@ -13,6 +16,7 @@ import dev.fileswarm.agent.service.artifact.WriterChange;
 import dev.fileswarm.agent.service.download.FetchEstimate;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.UpdatePreview;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
@@ -27,6 +31,26 @@ public interface TreesService {
     /** Scans the path, publishes it unless it is unchanged, and serves it from now on. */
     PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
+
+    /** Scans the path as {@link #push} does, and publishes nothing. With {@code addsReaders}, assumes that the artifact will be private. */
+    PushPreview previewPush(PushRequest request, boolean addsReaders, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
+    /** Compares the request's target with its tree, and fails where the download would. Changes nothing. */
+    UpdatePreview previewUpdate(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
+    /** Returns the working copies that exist, served or not, the last used first. Reads none of their files. */
+    List<FolderStatus> folders() throws AgentException, IOException;
+
+    /** The same for one path, to which a folder may have been moved. It has one for each of its artifacts. */
+    List<FolderStatus> foldersAt(String path) throws AgentException, IOException;
+
+    /** Walks a working copy, and returns its edits. */
+    TreeChanges edits(FolderStatus folder) throws AgentException, IOException, InterruptedException;
+
+    /** Returns the private artifacts that have files at or below a path, as {@code OWNER/NAME}. */
+    List<String> privateArtifactsAt(String path) throws AgentException, IOException;
 
     /** Returns the served copies in which the agent has noticed a changed file. */
     List<Share> changedCopies() throws AgentException, IOException;

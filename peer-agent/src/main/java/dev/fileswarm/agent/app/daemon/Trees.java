@@ -1,12 +1,15 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.artifact.PruneReport;
+import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
@@ -16,6 +19,7 @@ import dev.fileswarm.agent.service.artifact.WriterChange;
 import dev.fileswarm.agent.service.download.FetchEstimate;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.UpdatePreview;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -35,6 +39,8 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -60,6 +66,42 @@ record Trees(
                         report.version(), PushTarget.parse(request.name()).tag())
                 .ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
         return report;
+    }
+
+    @Override
+    public PushPreview previewPush(PushRequest request, boolean addsReaders, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> publisher.preview(request, addsReaders, listener));
+    }
+
+    @Override
+    public UpdatePreview previewUpdate(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> estimates.preview(request, listener));
+    }
+
+    @Override
+    public List<FolderStatus> folders() {
+        return shared.workingCopies().list();
+    }
+
+    @Override
+    public List<FolderStatus> foldersAt(String path) throws IOException {
+        return Files.exists(Path.of(path))
+                ? shared.workingCopies().listAt(Path.of(path).toRealPath())
+                : List.of();
+    }
+
+    @Override
+    public TreeChanges edits(FolderStatus folder) throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> shared.workingCopies().edits(folder));
+    }
+
+    @Override
+    public List<String> privateArtifactsAt(String path) throws IOException {
+        return Files.exists(Path.of(path))
+                ? publisher.privateFolders().at(Path.of(path).toRealPath())
+                : List.of();
     }
 
     @Override

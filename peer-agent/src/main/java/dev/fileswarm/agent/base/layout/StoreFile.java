@@ -8,6 +8,7 @@ public enum StoreFile {
     PUBLIC_TREES("trees"),
     /** Earlier releases would serve these copies to every machine, and do not look here. */
     PRIVATE_TREES("private-trees"),
+    WORKING_COPIES("working-copies"),
     WITHDRAWN("withdrawn"),
     INDEXES("indexes"),
     STREAMS("streams"),

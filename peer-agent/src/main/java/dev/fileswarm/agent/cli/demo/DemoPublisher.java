@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.RolloutsService;
+import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.TagChange;
@@ -38,7 +39,8 @@ record DemoPublisher(AgentService agent, String artifact, Duration timeout) {
                 strategy,
                 /* allowEmpty= */ false,
                 /* strict= */ false,
-                null);
+                null,
+                PushConsent.OF_SCRIPT);
         return agent.trees().push(request, _ -> {});
     }
 

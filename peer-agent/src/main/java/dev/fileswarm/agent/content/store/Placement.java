@@ -68,6 +68,11 @@ public final class Placement {
         }
     }
 
+    /** Creates a hard link, or else a durable copy. */
+    public static void linkOrCopy(Path existing, Path link) throws IOException {
+        if (!tryLink(link, existing)) SteadyFile.sync(Files.copy(existing, link));
+    }
+
     /** Whether both are names of one file; {@code to} may be absent. */
     static boolean isSamePlainFile(Path from, Path to) throws IOException {
         return Files.exists(to, LinkOption.NOFOLLOW_LINKS) && !Files.isSymbolicLink(to) && Files.isSameFile(from, to);

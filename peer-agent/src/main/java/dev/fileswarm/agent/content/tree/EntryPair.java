@@ -22,6 +22,12 @@ public record EntryPair(
         return next != null ? next : Objects.requireNonNull(former);
     }
 
+    /** Whether neither tree has a file or a link there. */
+    public boolean isOnlyFolder() {
+        return (former == null || former instanceof TreeEntry.Folder)
+                && (next == null || next instanceof TreeEntry.Folder);
+    }
+
     /** Whether both trees have the same folder, link or file there, wherever it lies in their bodies. */
     public boolean isUnchanged() {
         if (former instanceof TreeEntry.File before && next instanceof TreeEntry.File after) {

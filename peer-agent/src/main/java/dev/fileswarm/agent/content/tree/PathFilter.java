@@ -68,7 +68,11 @@ public final class PathFilter {
 
     /** The selected entries and the folders above them, in index order: exactly what a receiver creates. */
     public Iterable<TreeEntry> entriesOf(TreeIndex index) {
-        Iterable<TreeEntry> entries = index.entries(number -> !omittedFiles.get(number));
+        return among(index.entries(number -> !omittedFiles.get(number)));
+    }
+
+    /** Applies the patterns in the same way to entries that are in index order. */
+    public Iterable<TreeEntry> among(Iterable<TreeEntry> entries) {
         return hasNoPatterns() ? entries : () -> new Selection(entries.iterator());
     }
 

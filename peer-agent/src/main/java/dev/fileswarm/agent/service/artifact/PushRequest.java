@@ -35,7 +35,8 @@ public record PushRequest(
         Strategy strategy,
         boolean allowEmpty,
         boolean strict,
-        @Nullable String reuse) {
+        @Nullable String reuse,
+        PushConsent consent) {
     public PushRequest {
         if (path == null || name == null || message == null || links == null) {
             throw new IllegalArgumentException("a path, a name, a message and a link policy are needed");
@@ -44,6 +45,29 @@ public record PushRequest(
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
         if (move && !snapshot) throw new IllegalArgumentException("only a snapshot can be moved");
         strategy = strategy == null ? Strategy.NONE : strategy;
+        consent = consent == null ? PushConsent.OF_SCRIPT : consent;
+    }
+
+    public PushRequest with(PushConsent newConsent) {
+        return new PushRequest(
+                path,
+                name,
+                message,
+                exclude,
+                links,
+                snapshot,
+                rehash,
+                attributes,
+                move,
+                strategy,
+                allowEmpty,
+                strict,
+                reuse,
+                newConsent);
+    }
+
+    public PushOptions options() {
+        return new PushOptions(exclude, links, snapshot);
     }
 
     /** A push whose subscribers switch as soon as they have the version. */
@@ -70,7 +94,8 @@ public record PushRequest(
                 Strategy.NONE,
                 /* allowEmpty= */ false,
                 /* strict= */ false,
-                null);
+                null,
+                PushConsent.OF_SCRIPT);
     }
 
     /** A push without attributes that leaves the path where it is. */

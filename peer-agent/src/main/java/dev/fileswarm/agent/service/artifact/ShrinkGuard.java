@@ -5,7 +5,6 @@ import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -45,11 +44,6 @@ public final class ShrinkGuard {
             if (e.status() == 404) return null;
             throw e;
         }
-    }
-
-    /** Like {@link #check(PushRequest, ScanSummary, SignedVersion)}, with the current version from the tracker. */
-    public @Nullable String check(PushRequest request, ScanSummary scan) throws AgentException {
-        return TrackerProblems.explaining(() -> check(request, scan, current(request)));
     }
 
     /**

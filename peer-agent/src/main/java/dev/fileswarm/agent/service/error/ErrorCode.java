@@ -120,6 +120,8 @@ public enum ErrorCode {
     TREE_TOO_LARGE(Kind.FAILED, "The folder or version exceeds a limit"),
     EMPTY_PUSH(Kind.FAILED, "The push or move would leave the tag with no files or no bytes"),
     UNSAFE_PUSH(Kind.FAILED, "A strict push has a warning"),
+    NOT_CURRENT(Kind.FAILED, "With `--if-current`, the folder does not include the tag's version"),
+    PRIVATE_FILES(Kind.FAILED, "A push without a name would make a new public artifact of private files"),
 
     // Downloads
     NO_SOURCE(Kind.NO_PEERS, "No online machine had the data within `--give-up-after`"),

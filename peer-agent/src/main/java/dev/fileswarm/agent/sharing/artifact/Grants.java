@@ -94,7 +94,7 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     }
 
     /** Whether this machine has used the artifact as a private one. */
-    boolean isKnown(Reference artifact) {
+    public boolean isKnown(Reference artifact) {
         return byArtifact.containsKey(artifact.withSelector(Reference.Tag.LATEST));
     }
 

@@ -76,10 +76,10 @@ final class Publisher {
     }
 
     PublishedVersion publish(WriteAccess artifact, VersionDraft draft, Move move, PublishListener listener)
-            throws IOException {
+            throws AgentException, IOException {
         return retryingConflicts(() -> {
             try {
-                return new Attempt(artifact, move).publish(draft, listener);
+                return new Attempt(artifact, move, listener.isConditional()).publish(draft, listener);
             } catch (TrackerProblemException e) {
                 if (e.status() < 500) listener.refused();
                 throw e;
@@ -88,23 +88,29 @@ final class Publisher {
     }
 
     /** Points a tag at a version that the caller has verified. */
-    TagChange tag(WriteAccess artifact, SignedVersion version, Move move) throws IOException {
-        return retryingConflicts(() -> new Attempt(artifact, move).point(version));
+    TagChange tag(WriteAccess artifact, SignedVersion version, Move move) throws AgentException, IOException {
+        return retryingConflicts(() -> new Attempt(artifact, move, /* isConditional= */ false).point(version));
     }
 
     /** Rolls a move back to a version that the caller has verified. Empty if it is no longer the tag's last move. */
-    Optional<TagChange> undo(WriteAccess artifact, SignedTag failed, SignedVersion target) throws IOException {
+    Optional<TagChange> undo(WriteAccess artifact, SignedTag failed, SignedVersion target)
+            throws AgentException, IOException {
         Move back = Move.back(new Reference.Tag(failed.name()), Strategy.NONE.keepingBatchOf(failed.attributes()));
-        return retryingConflicts(() -> new Attempt(artifact, back).replace(failed, target));
+        return retryingConflicts(() -> new Attempt(artifact, back, /* isConditional= */ true).replace(failed, target));
     }
 
     /** One try, based on one reading of the artifact's state. */
     private final class Attempt {
         private final WriteAccess artifact;
         private final Move wanted;
+
+        /** Whether to sign the lowest free counter instead of the time, so that any move since this reading causes a conflict. */
+        private final boolean isConditional;
+
         private final Verifier verifier = verifiers.get();
         private final ArtifactClient.Sequence sequence;
         private final Instant now;
+        private final long lowestFreeCounter;
 
         /** With their signatures unchecked. */
         private final List<SignedTag> tags;
@@ -112,17 +118,23 @@ final class Publisher {
         /** The wanted tag's last move, if it is valid. */
         private final Optional<SignedTag> current;
 
-        Attempt(WriteAccess artifact, Move wanted) throws IOException {
+        Attempt(WriteAccess artifact, Move wanted, boolean isConditional) throws IOException {
             this.artifact = artifact;
             this.wanted = wanted;
+            this.isConditional = isConditional;
             this.now = tracker.signingTime(clock.now()).truncatedTo(ChronoUnit.MILLIS);
+            // Read before the tracker is, so that it counts only moves that a restored tracker has lost.
+            long knownCounter = known().map(VersionHistory.Entry::counter).orElse(0L);
             // The sequence is read first, so that a publish of the same tree is either seen below or causes a conflict.
             this.sequence = tracker.sequence(artifact.owner(), artifact.name());
             this.tags = orNone(() -> tracker.tags(artifact.owner(), artifact.name()));
             this.current = lastValidMove();
+            this.lowestFreeCounter = Math.max(sequence.lastCounter(), knownCounter) + 1;
         }
 
-        PublishedVersion publish(VersionDraft draft, PublishListener listener) throws IOException {
+        PublishedVersion publish(VersionDraft draft, PublishListener listener) throws AgentException, IOException {
+            if (current.isPresent())
+                listener.replacing(ArtifactVersion.of(current.get().version()));
             Optional<SignedVersion> existing = reusable(draft);
             if (existing.isPresent()) {
                 listener.sending(ArtifactVersion.of(existing.get()));
@@ -149,10 +161,9 @@ final class Publisher {
             return new TagChange(ArtifactVersion.of(version), former, !isUnchanged, move.counter(), superseded);
         }
 
-        /** Signs the lowest free counter instead of the time, so that any move since this reading causes a conflict. */
         Optional<TagChange> replace(SignedTag expected, SignedVersion version) throws IOException {
             if (current.isEmpty() || current.get().counter() != expected.counter()) return Optional.empty();
-            SignedTag move = signMove(version, sequence.lastCounter() + 1);
+            SignedTag move = signMove(version);
             tracker.moveTag(move);
             history.record(move);
             return Optional.of(new TagChange(
@@ -234,11 +245,9 @@ final class Publisher {
         private SignedTag signMove(SignedVersion version) throws IOException {
 
             long known = known().map(VersionHistory.Entry::counter).orElse(0L);
-            long minimum = Math.max(Math.max(sequence.highestCounter(), known) + 1, now.toEpochMilli());
-            return signMove(version, minimum);
-        }
-
-        private SignedTag signMove(SignedVersion version, long minimumCounter) throws IOException {
+            long minimumCounter = isConditional
+                    ? lowestFreeCounter
+                    : Math.max(Math.max(sequence.highestCounter(), known) + 1, now.toEpochMilli());
             Map<String, String> attributes = attributesOfMoveTo(version);
             long counter = history.reserveCounter(artifact.owner(), artifact.name(), minimumCounter);
             return signatures.sign(
@@ -267,10 +276,10 @@ final class Publisher {
         }
     }
 
-    private static <T> T retryingConflicts(Request<T> request) throws IOException {
+    private static <T> T retryingConflicts(ArtifactCalls.Operation<T> change) throws AgentException, IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return request.send();
+                return change.run();
             } catch (TrackerProblemException e) {
                 if (!e.is(ProblemCode.VERSION_CONFLICT) || attempt == MAX_ATTEMPTS) throw e;
             }

@@ -45,10 +45,11 @@ public final class TagMoves {
         this.publisher = publisher;
     }
 
-    /** Fails unless this peer may push to the target with its strategy. Lets a push fail before it reads a large folder. */
-    public void requireWritable(PushTarget target) throws AgentException, IOException {
+    /** Fails unless this peer may push to the target with its strategy, before a push reads a large folder. Returns the name it signs with. */
+    public PeerName requireWritable(PushTarget target) throws AgentException, IOException {
         Reference reference = calls.withOwner(target.reference());
-        calls.explaining(reference, () -> access(reference, target.tag(), target.strategy()));
+        return calls.explaining(reference, () -> access(reference, target.tag(), target.strategy()))
+                .signer();
     }
 
     /**

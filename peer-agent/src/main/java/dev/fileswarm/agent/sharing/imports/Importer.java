@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
@@ -18,7 +19,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
-import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
+import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
@@ -87,9 +88,7 @@ public final class Importer {
     private static ScanSummary requirePushable(Draft draft) throws AgentException, IOException, InterruptedException {
         Set<String> pushed = new HashSet<>();
         ScanSummary summary = TreeScanner.dryRun(
-                draft.root(),
-                TreePublisher.scanOptions(EXCLUDE_NOTHING, draft.links()),
-                entry -> pushed.add(entry.path()));
+                draft.root(), FolderScans.options(EXCLUDE_NOTHING, draft.links()), entry -> pushed.add(entry.path()));
         for (String path : draft.paths()) {
             if (pushed.contains(path)) continue;
             throw ErrorCode.IMPORT_NAME_REFUSED.exception(
@@ -132,7 +131,8 @@ public final class Importer {
                 target.strategy(),
                 /* allowEmpty= */ false,
                 isStrict,
-                null);
+                null,
+                PushConsent.OF_SCRIPT);
         PushReport pushed;
         try {
             pushed = trees.push(request, event -> {

@@ -52,7 +52,7 @@ class MovedFoldersTest extends SubscriberFixture {
     }
 
     @Test
-    void a_link_to_a_pushed_folder_does_not_make_it_a_download() throws Exception {
+    void a_download_that_was_pushed_as_another_artifact_is_still_updated() throws Exception {
         get("one", into);
         moveAndLink(into);
         agents.agent("ben")
@@ -61,7 +61,9 @@ class MovedFoldersTest extends SubscriberFixture {
                         new PushRequest(into.toString(), "own", "", List.of(), LinkPolicy.INSIDE_ONLY, false, false),
                         TreeAgents.NOBODY);
 
-        assertThat(TreeAgents.failureOf(() -> get("two", into))).hasMessageContaining("exists and differs");
+        get("two", into);
+
+        assertThat(TestTree.describe(into.toRealPath())).isEqualTo(TestTree.describe(source));
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -382,7 +383,8 @@ class PatchUpdatesTest extends SubscriberFixture {
                 Strategy.NONE,
                 false,
                 false,
-                reuse);
+                reuse,
+                PushConsent.OF_SCRIPT);
         PushReport report = agents.agent("anna").trees().push(request, events::add);
         agents.awaitHolder("anna", report.version());
         return report;

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
+import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
@@ -73,7 +74,8 @@ class SubscriberHealthTest extends SubscriberFixture {
                 soak,
                 false,
                 false,
-                null));
+                null,
+                PushConsent.OF_SCRIPT));
         tracker.assign(APP, "canary", 0, true);
         awaitReport("live");
         Map<String, Object> first = tracker.lastReport();

@@ -307,6 +307,9 @@ class TreeUpdatesTest {
     void files_of_an_unfinished_update_do_not_pass_for_edits_of_the_former_version() throws Exception {
         ArtifactVersion first = push();
         get(first);
+        Map<String, String> asFirst = describe(source);
+        agents.agent("cleo").fetch(request(first, folder.resolve("archive")), NOBODY);
+        agents.awaitHolder("cleo", first);
         Files.write(source.resolve("a-added"), bytes(10));
         Files.write(source.resolve("config"), bytes(120));
         Files.write(source.resolve("docs/b"), bytes(10));
@@ -317,7 +320,8 @@ class TreeUpdatesTest {
             assertThat(target.resolve("config")).hasSameBinaryContentAs(source.resolve("config"));
         }
 
-        assertThat(failureOf(() -> get(first))).hasMessageContaining("\"config\"");
+        get(first);
+        assertThat(describe(target)).isEqualTo(asFirst);
         get(second);
 
         assertUpdated();
@@ -339,13 +343,18 @@ class TreeUpdatesTest {
     }
 
     @Test
-    void another_part_of_another_version_is_refused() throws Exception {
+    void a_part_of_another_version_leaves_the_rest_for_a_later_update() throws Exception {
         get(push());
         Files.write(source.resolve("config"), bytes(120));
+        Files.delete(source.resolve("docs/a"));
         ArtifactVersion second = push();
 
-        assertThat(failureOf(() -> ben.fetch(request(second, target, false, List.of("docs/")), NOBODY)))
-                .hasMessageContaining("would mix two versions");
+        ben.fetch(request(second, target, false, List.of("docs/")), NOBODY);
+
+        assertThat(target.resolve("docs/a")).doesNotExist();
+        assertThat(target.resolve("config")).hasSize(100);
+        get(second);
+        assertUpdated();
     }
 
     @Test
@@ -441,7 +450,7 @@ class TreeUpdatesTest {
     }
 
     @Test
-    void a_pushed_folder_is_never_updated_in_place() throws Exception {
+    void a_pushed_folder_does_not_go_back_to_an_earlier_version() throws Exception {
         ArtifactVersion first = push();
         agents.agent("cleo").fetch(request(first, target), NOBODY);
         Files.write(source.resolve("only-here"), bytes(10));

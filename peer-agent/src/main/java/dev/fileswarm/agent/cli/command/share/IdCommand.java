@@ -10,7 +10,7 @@ import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
+import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -54,7 +54,7 @@ public final class IdCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         LongFunction<ChunkLayout> layoutOf = layout();
-        ScanOptions options = TreePublisher.scanOptions(scan.exclude, scan.links(LinkPolicy.KEEP_OUTSIDE));
+        ScanOptions options = FolderScans.options(scan.exclude, scan.links(LinkPolicy.KEEP_OUTSIDE));
         FailuresAmongMany failures = new FailuresAmongMany(invocation());
         for (Path file : files) {
             try {

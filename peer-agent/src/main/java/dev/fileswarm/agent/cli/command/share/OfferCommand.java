@@ -14,6 +14,7 @@ import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
@@ -123,13 +124,14 @@ public final class OfferCommand extends Command {
             boolean isFolder = Files.isDirectory(path);
             if (isFolder && !isMeantForFiles && folders.prefersPush(path)) {
                 PushRequest request = new PushRequest(
-                        text,
-                        PushCommand.artifactName(path, null),
-                        "",
-                        List.of(),
-                        LinkPolicy.INSIDE_ONLY,
-                        false,
-                        false);
+                                text,
+                                PushCommand.artifactName(path, null),
+                                "",
+                                List.of(),
+                                LinkPolicy.INSIDE_ONLY,
+                                false,
+                                false)
+                        .with(new PushConsent(false, false, null));
                 long startNanos = System.nanoTime();
                 PushReport report = PushCommand.push(this, request, limits);
                 PushLines.printResult(output(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));

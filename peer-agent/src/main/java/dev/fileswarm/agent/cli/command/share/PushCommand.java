@@ -26,6 +26,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
@@ -35,7 +36,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.sharing.tree.share.SnapshotAdvice;
-import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
+import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -92,7 +93,7 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(title = "Wait for the result", options = RolloutOptions.WAITING)
 @OptionGroup(
         title = "Choose and check the files",
-        options = "--exclude --follow-links --outside-links --strict --allow-empty --rehash")
+        options = "--exclude --follow-links --outside-links --strict --if-current --allow-empty --rehash")
 @OptionGroup(title = "Save bandwidth", options = "--reuse --limit-up --limit-down")
 public final class PushCommand extends Command implements Resumable {
     @Parameters(index = "0", paramLabel = "PATH", description = "A folder or a file.")
@@ -146,6 +147,9 @@ public final class PushCommand extends Command implements Resumable {
             description = "Push nothing if there is a warning, such as of an incomplete file or a likely secret.")
     boolean strict;
 
+    @Option(names = "--if-current", description = "Push nothing if the tag's version has changes that PATH lacks.")
+    boolean ifCurrent;
+
     @Mixin
     KeepOption keep = new KeepOption();
 
@@ -168,7 +172,7 @@ public final class PushCommand extends Command implements Resumable {
             throw new CommandFailure(ErrorCode.FILE_NOT_FOUND, "no such file or folder: " + source, "check the path");
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
         List<String> exclude = scan.excludeIn(source, this);
-        ScanOptions options = TreePublisher.scanOptions(exclude, links);
+        ScanOptions options = FolderScans.options(exclude, links);
         PushRequest request = new PushRequest(
                 source.toString(),
                 target(source),
@@ -182,7 +186,8 @@ public final class PushCommand extends Command implements Resumable {
                 rolloutOptions.strategy(),
                 allowEmpty,
                 strict,
-                reusedPath());
+                reusedPath(),
+                new PushConsent(name != null, ifCurrent, null));
         Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
         boolean setsReaders = !readers.readers().isEmpty();
         keep.check(dryRun, output());
@@ -240,12 +245,13 @@ public final class PushCommand extends Command implements Resumable {
         Output output = command.output();
         AgentReporter reporter = new AgentReporter(output);
         AtomicReference<AgentEvent.@Nullable Note> recommendation = new AtomicReference<>();
-        PushReport report = command.agent().start(limits).trees().push(request, event -> {
-            if (event instanceof AgentEvent.Note note
-                    && SnapshotAdvice.isRecommendation(note.text())
-                    && !output.isJson()) recommendation.set(note);
-            else reporter.on(event);
-        });
+        PushReport report = PushQuestion.push(
+                command.invocation(), command.agent().start(limits).trees(), request, event -> {
+                    if (event instanceof AgentEvent.Note note
+                            && SnapshotAdvice.isRecommendation(note.text())
+                            && !output.isJson()) recommendation.set(note);
+                    else reporter.on(event);
+                });
         output.progress("");
         AgentEvent.Note note = recommendation.get();
         if (note != null && PushAdvice.USE_SNAPSHOT.claim(command.invocation(), report.version())) reporter.on(note);

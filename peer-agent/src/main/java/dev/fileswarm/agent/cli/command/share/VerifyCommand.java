@@ -14,7 +14,7 @@ import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
+import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
@@ -74,8 +74,7 @@ public final class VerifyCommand extends Command {
     private ExitStatus verifyTree(Path local, ArtifactLookup artifacts, Reference reference)
             throws IOException, AgentException, InterruptedException {
         PathFilter filter = patterns.filter();
-        ScanOptions options =
-                TreePublisher.scanOptions(List.of(), followLinks ? LinkPolicy.FOLLOW : LinkPolicy.KEEP_OUTSIDE);
+        ScanOptions options = FolderScans.options(List.of(), followLinks ? LinkPolicy.FOLLOW : LinkPolicy.KEEP_OUTSIDE);
         ArtifactLookup.Indexed found = artifacts.fetchIndex(reference, null);
         String version = found.version().reference();
         long differences = LocalTrees.compare(local, found.indexFile(), filter, options, output());

@@ -3,25 +3,52 @@ package dev.fileswarm.agent.content.tree.scan;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
-import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.function.Consumer;
 
 /** Reports the entries of a folder that a tree lacks, by merging the walk with the index, which have the same order. */
-final class ExtraEntries implements FolderWalk.Visitor {
+public final class ExtraEntries implements FolderWalk.Visitor {
     private final Iterator<TreeEntry> entries;
     private final PathFilter filter;
-    private final Consumer<Difference> differences;
+    private final Depth depth;
+    private final Consumer<String> listener;
 
     /** The path last read from the index; the empty one sorts before all others. */
     private String indexed = "";
 
-    ExtraEntries(TreeIndex index, PathFilter filter, Consumer<Difference> differences) {
-        this.entries = index.entries().iterator();
+    /** What is reported of a folder that the tree lacks. */
+    public enum Depth {
+        FOLDER_ONLY,
+        FILES_ONLY,
+        EVERYTHING
+    }
+
+    private ExtraEntries(Iterable<TreeEntry> tree, PathFilter filter, Depth depth, Consumer<String> listener) {
+        this.entries = tree.iterator();
         this.filter = filter;
-        this.differences = differences;
+        this.depth = depth;
+        this.listener = listener;
+    }
+
+    /** Reports the paths that the filter selects, and that a push with these options would take. */
+    public static void find(
+            Iterable<TreeEntry> tree,
+            Path folder,
+            PathFilter filter,
+            ScanOptions options,
+            Depth depth,
+            Consumer<String> listener)
+            throws IOException, InterruptedException {
+        Source source = Source.resolve(folder);
+        if (source.isFolder()) FolderWalk.walk(source, options, new ExtraEntries(tree, filter, depth, listener));
+    }
+
+    @Override
+    public boolean enters(String path) {
+        return depth != Depth.FOLDER_ONLY || indexed.equals(path);
     }
 
     @Override
@@ -43,6 +70,6 @@ final class ExtraEntries implements FolderWalk.Visitor {
     }
 
     private void report(String path, boolean isFolder) {
-        if (filter.selects(path, isFolder)) differences.accept(new Difference(path, Difference.Kind.EXTRA));
+        if (filter.selects(path, isFolder) && !(isFolder && depth == Depth.FILES_ONLY)) listener.accept(path);
     }
 }

@@ -85,7 +85,15 @@ public final class FolderComparison {
         try {
             ProgressCounter counter = new ProgressCounter(filter.bytesOf(index), progress);
             new FolderComparison(source, options, counter, counting).compareEntries(filter.entriesOf(index));
-            if (!index.isSingleFile()) FolderWalk.walk(source, options, new ExtraEntries(index, filter, counting));
+            if (!index.isSingleFile()) {
+                ExtraEntries.find(
+                        index.entries(),
+                        folder,
+                        filter,
+                        options,
+                        ExtraEntries.Depth.EVERYTHING,
+                        path -> counting.accept(new Difference(path, Difference.Kind.EXTRA)));
+            }
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -37,6 +37,11 @@ final class FolderWalk {
 
         /** An entry that is not part of the tree. It is not entered. */
         void leftOut(String path, LeftOutReason reason);
+
+        /** Whether to walk the folder that was just passed to {@link #entry}. */
+        default boolean enters(String path) {
+            return true;
+        }
     }
 
     private FolderWalk(ScanOptions options, Visitor visitor) {
@@ -101,7 +106,8 @@ final class FolderWalk {
             visitor.invalidName(path, location);
         } else if (status.isPresent()) {
             visitor.entry(path, location, status.get());
-            if (status.get().kind() == FileStatus.Kind.FOLDER) enter(location, status.get(), exclusions);
+            if (status.get().kind() == FileStatus.Kind.FOLDER && visitor.enters(path))
+                enter(location, status.get(), exclusions);
         }
         names.removeLast();
     }

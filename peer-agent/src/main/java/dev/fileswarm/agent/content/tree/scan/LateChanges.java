@@ -45,7 +45,8 @@ final class LateChanges {
         });
         if (currentChecksum == listedChecksum) return found;
         try {
-            FolderWalk.walk(source, options, new ExtraEntries(draft, PathFilter.ALL, extra -> add(extra.path())));
+            ExtraEntries.find(
+                    draft.entries(), source.root(), PathFilter.ALL, options, ExtraEntries.Depth.EVERYTHING, this::add);
         } catch (ScanException stillChanging) {
             if (found.count() == 0) add(".");
         }

@@ -29,7 +29,7 @@ public final class KeptFiles {
     /** By file number: where the former body has the file, if the record of that version vouches for it. */
     private final long[] formerOffsets;
 
-    KeptFiles(TreeIndex index, Path target, @Nullable FormerVersion former) {
+    KeptFiles(TreeIndex index, Path target, @Nullable BaseFiles former) {
         this.index = index;
         this.target = target;
         this.formerHashes = former == null ? null : former.blockHashes();

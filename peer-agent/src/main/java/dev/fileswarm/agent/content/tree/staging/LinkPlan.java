@@ -41,7 +41,7 @@ public final class LinkPlan {
      *
      * @param base the root of the other copy, which is of the same kind: a folder or a single file
      */
-    public static LinkPlan make(TreeIndex index, Path base, FormerVersion former, HardLinkPolicy policy)
+    public static LinkPlan make(TreeIndex index, Path base, BaseFiles former, HardLinkPolicy policy)
             throws IOException {
         Predicate<String> isForbidden = policy.forbiddenIn(index).or(policy.forbiddenIn(former.index()));
         LinkPlan plan = new LinkPlan(base, new KeptFiles(index, base, former), index.fileCount());
@@ -56,7 +56,7 @@ public final class LinkPlan {
         return plan;
     }
 
-    private void keepIfRecorded(EntryPair pair, FileStatus status, FormerVersion former) throws IOException {
+    private void keepIfRecorded(EntryPair pair, FileStatus status, BaseFiles former) throws IOException {
         if (pair.former() instanceof TreeEntry.File before
                 && pair.next() instanceof TreeEntry.File after
                 && (status.isExecutable() == before.isExecutable() || volume.hasFixedModes())

@@ -268,9 +268,13 @@ public final class StagedTree implements PartData {
     /** Moving a file changes its ctime. A file that has changed in any other way keeps its old identity, and is suspect. */
     private void updateChangeTimes() throws IOException {
         try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
-            for (TreeEntry.File file : index.files()) {
+            // An interrupted update may have placed files that are kept now, and that have just lost their staged
+            // names.
+            PathFilter moved = staging.isResumed() || index.isSingleFile() ? needed : written;
+            for (TreeEntry entry : moved.entriesOf(index)) {
+                if (!(entry instanceof TreeEntry.File file)) continue;
                 Path path = BodyRange.locate(index, target, file);
-                if (!needed.selects(file) || !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) continue;
+                if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) continue;
                 FileIdentity now = FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS);
                 boolean wasOnlyMoved = identities
                         .get(file.number())

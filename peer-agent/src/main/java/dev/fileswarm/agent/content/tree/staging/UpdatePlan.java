@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.content.tree.staging;
 
-import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ProgressCounter;
@@ -12,6 +11,8 @@ import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
@@ -20,10 +21,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,18 +37,8 @@ public final class UpdatePlan {
     /** Smaller files are not searched for the pieces of a changed file. */
     public static final long MIN_REUSED_BYTES = 256 << 10;
 
-    private static final int MAX_NAMED_PATHS = 5;
-
     /** The stamp of a path that does not exist, or that lies below something other than a folder. */
     private static final long ABSENT = 0;
-
-    /** Some of the paths with one kind of step, for a message. */
-    public record Sample(List<String> paths, long count) {
-        @Override
-        public String toString() {
-            return Count.listed(paths.stream().map(TreePaths::quote), count, MAX_NAMED_PATHS);
-        }
-    }
 
     /** Hears of each path in index order. */
     interface Visitor {
@@ -57,8 +48,8 @@ public final class UpdatePlan {
     private final TreeIndex index;
     private final PathFilter filter;
     private final Path target;
-    private final @Nullable FormerVersion former;
-    private final boolean force;
+    private final @Nullable BaseFiles former;
+    private final UpdateRules rules;
 
     // By the position of the pair.
     private final List<Step> steps = new ArrayList<>();
@@ -66,15 +57,19 @@ public final class UpdatePlan {
 
     private final KeptFiles kept;
     private final BitSet edited = new BitSet();
+    private final TreeChanges.Builder changes = new TreeChanges.Builder();
+    private final TreeChanges.Builder edits = new TreeChanges.Builder();
+    private final PathList.Builder restored = new PathList.Builder();
+    private final PathList.Builder conflicts = new PathList.Builder();
     private final List<Path> replacedLargeFiles = new ArrayList<>();
     private final List<Path> equalAddedFiles = new ArrayList<>();
 
-    private UpdatePlan(TreeIndex index, PathFilter filter, Path target, @Nullable FormerVersion former, boolean force) {
+    private UpdatePlan(TreeIndex index, PathFilter filter, Path target, @Nullable BaseFiles former, UpdateRules rules) {
         this.index = index;
         this.filter = filter;
         this.target = target;
         this.former = former;
-        this.force = force;
+        this.rules = rules;
         this.stamps = new long
                 [index.entryCount() + (former == null ? 0 : former.index().entryCount())];
         this.kept = new KeptFiles(index, target, former);
@@ -84,32 +79,24 @@ public final class UpdatePlan {
      * Plans an update of a target that is a folder, or a file if the tree is a single file.
      *
      * @param former what the target is recorded to be; null if it is not, in which case nothing is removed
-     * @param force whether the user's changes are overwritten; every file is then hashed instead of trusting the record
-     * @throws StoreException if the update would lose the user's data
      */
     public static UpdatePlan make(
             TreeIndex index,
             PathFilter filter,
             Path target,
-            @Nullable FormerVersion former,
-            boolean force,
+            @Nullable BaseFiles former,
+            UpdateRules rules,
             HashProgress progress)
             throws IOException, InterruptedException {
-        UpdatePlan plan = new UpdatePlan(index, filter, target, former, force);
+        UpdatePlan plan = new UpdatePlan(index, filter, target, former, rules);
         plan.examine(new ProgressCounter(filter.bytesOf(index), progress));
-        Sample conflicts = plan.sample(Step.CONFLICT);
-        if (conflicts.count() == 0) return plan;
-        throw new StoreException(
-                StoreException.Kind.EXISTS,
-                target,
-                "the update would overwrite or remove files in " + target + " that differ from the downloaded version: "
-                        + conflicts,
-                "move those files away, or add --force to discard them");
+        return plan;
     }
 
     private void examine(ProgressCounter progress) throws IOException, InterruptedException {
-        UpdatePlanner planner = new UpdatePlanner(filter, target, former, force);
+        UpdatePlanner planner = new UpdatePlanner(filter, target, former, rules);
         Walk walk = new Walk();
+        Map<String, Integer> deletedFolders = new HashMap<>();
         for (EntryPair pair : pairs()) {
             Path path = locate(pair);
             FileStatus status = walk.statusOf(pair, path);
@@ -118,7 +105,11 @@ public final class UpdatePlan {
                     : new TargetEntry(path, status, recorded(pair, status), (_, _) -> progress.add(0));
             Step step = planner.decide(pair, path, found);
             stamps[steps.size()] = stampOf(status);
+            if (step == Step.LEAVE && pair.isOnlyFolder())
+                deletedFolders.put(pair.any().path(), steps.size());
+            if (step == Step.WRITE) restoreFoldersAbove(pair.any().path(), deletedFolders);
             steps.add(step);
+            describe(pair, step, found == null);
             if (pair.next() instanceof TreeEntry.File file) {
                 if (found != null && step == Step.KEEP) kept.add(file, found.recorded());
                 if (step == Step.LEAVE || step == Step.RECOMPILED) edited.set(file.number());
@@ -130,6 +121,25 @@ public final class UpdatePlan {
         }
     }
 
+    /** The map has the positions of the folders that would stay deleted. */
+    private void restoreFoldersAbove(String path, Map<String, Integer> deletedFolders) {
+        String parent = TreePaths.parent(path);
+        Integer position = deletedFolders.remove(parent);
+        if (position == null) return;
+        steps.set(position, Step.WRITE);
+        restoreFoldersAbove(parent, deletedFolders);
+    }
+
+    private void describe(EntryPair pair, Step step, boolean isMissing) {
+        String path = pair.any().path();
+        if (step == Step.CONFLICT) conflicts.add(path);
+        if (pair.isOnlyFolder()) return;
+        if (step == Step.LEAVE) (isMissing ? edits.removed() : edits.changed()).add(path);
+        if (step == Step.REMOVE) changes.removed().add(path);
+        if (step == Step.WRITE) (isMissing ? changes.added() : changes.changed()).add(path);
+        if (step == Step.WRITE && isMissing && pair.former() != null) restored.add(path);
+    }
+
     private static boolean isLargeFile(@Nullable FileStatus status) {
         return status != null
                 && status.kind() == FileStatus.Kind.FILE
@@ -137,13 +147,7 @@ public final class UpdatePlan {
     }
 
     private TreeEntry.@Nullable File recorded(EntryPair pair, FileStatus status) throws IOException {
-        if (force || former == null || !(pair.former() instanceof TreeEntry.File file)) return null;
-        return former.identities()
-                        .get(file.number())
-                        .filter(status.identity()::equals)
-                        .isPresent()
-                ? file
-                : null;
+        return rules == UpdateRules.FORCED || former == null ? null : former.vouchedFor(pair.former(), status);
     }
 
     public KeptFiles kept() {
@@ -173,38 +177,24 @@ public final class UpdatePlan {
         return steps.contains(Step.LEAVE) || steps.contains(Step.RECOMPILED);
     }
 
-    /** The files and links that stay as the user has changed them. */
-    public Sample edited() throws IOException {
-        return sample(Step.LEAVE);
+    /** The paths at which the update would lose the user's data. A plan that has any must not be applied. */
+    public PathList conflicts() {
+        return conflicts.build();
     }
 
-    /** The files and links that the update creates or replaces. */
-    public long countWritten() throws IOException {
-        return countFiles(Step.WRITE);
+    /** What the update does to the target. */
+    public TreeChanges changes() {
+        return changes.build();
     }
 
-    public long countRemoved() throws IOException {
-        return countFiles(Step.REMOVE);
+    /** The user's changes to the version's files, which stay. */
+    public TreeChanges keptEdits() {
+        return edits.build();
     }
 
-    private long countFiles(Step wanted) throws IOException {
-        AtomicLong count = new AtomicLong();
-        forEach((pair, step, _) -> {
-            if (step == wanted && !(pair.any() instanceof TreeEntry.Folder)) count.incrementAndGet();
-        });
-        return count.get();
-    }
-
-    private Sample sample(Step wanted) throws IOException {
-        List<String> paths = new ArrayList<>();
-        int count = Collections.frequency(steps, wanted);
-        if (count > 0) {
-            forEach((pair, step, _) -> {
-                if (step == wanted && paths.size() < MAX_NAMED_PATHS)
-                    paths.add(pair.any().path());
-            });
-        }
-        return new Sample(paths, count);
+    /** The files that the user has deleted, and that the update writes again. */
+    public PathList restored() {
+        return restored.build();
     }
 
     /** Fails if the target has changed since the plan was made, and otherwise records the identities of the kept files. */
@@ -215,7 +205,7 @@ public final class UpdatePlan {
             Step step = steps.get(position);
             Path path = locate(pair);
             FileStatus status = walk.statusOf(pair, path);
-            boolean isExpendable = force || Bytecode.isCache(pair.any());
+            boolean isExpendable = rules == UpdateRules.FORCED || Bytecode.isCache(pair.any());
             boolean mayChange = step == Step.LEAVE || (isExpendable && step != Step.KEEP && !hasFolder(pair));
             if (stampOf(status) != stamps[position++] && !mayChange) {
                 throw new StoreException(
@@ -235,15 +225,8 @@ public final class UpdatePlan {
         for (EntryPair pair : pairs()) visitor.visit(pair, rest.next(), locate(pair));
     }
 
-    /** The file of a single-file tree is the target, whatever the versions call it. */
     private Iterable<EntryPair> pairs() {
-        Iterable<TreeEntry> formerEntries = former == null ? List.of() : filter.entriesOf(former.index());
-        if (!index.isSingleFile()) return EntryPair.of(formerEntries, filter.entriesOf(index));
-        return List.of(new EntryPair(former == null ? null : onlyEntry(former.index()), onlyEntry(index)));
-    }
-
-    private static TreeEntry onlyEntry(TreeIndex singleFile) {
-        return singleFile.entries().iterator().next();
+        return former == null ? EntryPair.of(List.of(), filter.entriesOf(index)) : former.pairWith(index, filter);
     }
 
     private Path locate(EntryPair pair) {

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.ThreeWay;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ final class UpdatePlanner {
         NONE,
         /** The target has the next version's file. */
         KEEP,
-        /** The user has changed what both versions have in common. */
+        /** The user has changed or deleted what both versions have in common. */
         LEAVE,
         /** Python has replaced a cache that both versions have in common. */
         RECOMPILED,
@@ -32,35 +33,49 @@ final class UpdatePlanner {
 
     private final PathFilter filter;
     private final Path target;
-    private final @Nullable FormerVersion former;
+    private final @Nullable BaseFiles former;
+    private final UpdateRules rules;
     private final boolean force;
 
-    UpdatePlanner(PathFilter filter, Path target, @Nullable FormerVersion former, boolean force) {
+    UpdatePlanner(PathFilter filter, Path target, @Nullable BaseFiles former, UpdateRules rules) {
         this.filter = filter;
         this.target = target;
         this.former = former;
-        this.force = force;
+        this.rules = rules;
+        this.force = rules == UpdateRules.FORCED;
     }
 
     Step decide(EntryPair pair, Path path, @Nullable TargetEntry found) throws IOException, InterruptedException {
         TreeEntry next = pair.next();
-        if (found == null) return next == null ? Step.NONE : Step.WRITE;
-        if (next == null) return decideDropped(pair, found);
-        if (found.isFolder() && !(next instanceof TreeEntry.Folder)) return decideOverFolder(pair, path);
-        if (found.hasContentOf(next)) return decideEqual(pair, next, found);
-        if (force || found.hasContentOf(pair.former())) return Step.WRITE;
-        boolean canStay = former != null && former.isAccurate().test(next) && pair.isUnchanged();
-        if (isCache(pair, found)) return canStay ? Step.RECOMPILED : Step.WRITE;
-        return canStay && !(next instanceof TreeEntry.Folder) ? Step.LEAVE : Step.CONFLICT;
+        if (found == null) return decideMissing(pair);
+        if (next == null && found.isFolder() != pair.former() instanceof TreeEntry.Folder) return Step.NONE;
+        Step replace = next == null ? Step.REMOVE : Step.WRITE;
+        if (next == null && force) return replace;
+        if (found.isFolder() && next != null && !(next instanceof TreeEntry.Folder))
+            return pair.isUnchanged() && !force ? Step.LEAVE : decideOverFolder(pair, path);
+        boolean isExpendable = force || isCache(pair, found);
+        return switch (ThreeWay.of(pair, found::hasContentOf)) {
+            case EQUAL -> decideEqual(pair, pair.any(), found);
+            case INCOMING ->
+                rules != UpdateRules.DIVERGED || isExpendable || found.isFolder() ? replace : Step.CONFLICT;
+            case LOCAL -> force ? replace : decideEdited(pair, found);
+            case CONFLICTING -> isExpendable ? replace : Step.CONFLICT;
+        };
+    }
+
+    /** A deleted file that the version has changed comes back. That loses nothing, and lets the user end a conflict by moving a file away. */
+    private Step decideMissing(EntryPair pair) {
+        if (pair.next() == null) return Step.NONE;
+        return rules.keepsDeletions() && pair.isUnchanged() ? Step.LEAVE : Step.WRITE;
+    }
+
+    private static Step decideEdited(EntryPair pair, TargetEntry found) {
+        if (isCache(pair, found)) return Step.RECOMPILED;
+        return pair.next() instanceof TreeEntry.Folder ? Step.CONFLICT : Step.LEAVE;
     }
 
     private static boolean isCache(EntryPair pair, TargetEntry found) {
         return found.isFile() && Bytecode.isCache(pair.any());
-    }
-
-    private Step decideDropped(EntryPair pair, TargetEntry found) throws IOException, InterruptedException {
-        if (found.isFolder() != pair.former() instanceof TreeEntry.Folder) return Step.NONE;
-        return force || isCache(pair, found) || found.hasContentOf(pair.former()) ? Step.REMOVE : Step.CONFLICT;
     }
 
     private Step decideEqual(EntryPair pair, TreeEntry next, TargetEntry found) {
@@ -90,6 +105,7 @@ final class UpdatePlanner {
         return former.index()
                 .find(target.relativize(path).toString())
                 .filter(filter::selects)
+                .filter(former.selection()::selects)
                 .filter(entry ->
                         entry instanceof TreeEntry.Folder == Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
                 .isPresent();

@@ -173,7 +173,13 @@ public final class Inventory {
                 trees.seeder()
                         .adopt(
                                 new TreeSeeder.Arrival(
-                                        request, root, files.index(), cached.index(), cached.cutList(), PathFilter.ALL),
+                                        request,
+                                        root,
+                                        files.index(),
+                                        cached.index(),
+                                        cached.cutList(),
+                                        PathFilter.ALL,
+                                        null),
                                 step);
             }
             return true;

@@ -64,7 +64,7 @@ final class VersionFiles implements AutoCloseable {
     static Optional<LeasedCopy> copyOf(HeldTrees held, SubscribedFolder folder, FolderRecord.Version version)
             throws IOException {
         if (!exist(folder, version)) return Optional.empty();
-        return held.downloadedTo(folder.rootOf(version), copy -> copy.tree().equals(version.tree()));
+        return held.subscribedAt(folder.rootOf(version), copy -> copy.tree().equals(version.tree()));
     }
 
     /** Whether the root of a version is there, and no link has replaced it. */

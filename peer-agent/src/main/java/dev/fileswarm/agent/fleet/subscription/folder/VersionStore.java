@@ -204,7 +204,13 @@ public final class VersionStore {
                 : paths.stream()
                         .map(path -> "/" + path.replaceAll("[\\\\*?\\[]", "\\\\$0"))
                         .toList();
-        fetch(request(source, tree(source, patterns), part(), IMPATIENT), downloader);
+        fetch(
+                request(
+                        source,
+                        tree(source, patterns).withHardLinks(TreeRequest.HardLinks.WITHOUT_BASE),
+                        part(),
+                        IMPATIENT),
+                downloader);
         return VersionFiles.unrecorded(indexOf(source, IMPATIENT, downloader), part(), contents);
     }
 

@@ -2,21 +2,21 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.Difference;
 import dev.fileswarm.agent.content.tree.scan.FolderComparison;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
+import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks a file or folder that has the name of a tree's target, but is no recorded version of it. */
@@ -24,13 +24,10 @@ import org.jspecify.annotations.NullMarked;
 final class ExistingTarget {
     private ExistingTarget() {}
 
-    /** Ends a comparison at its first difference. */
-    private static final class Differs extends RuntimeException {
-        private final transient Difference difference;
-
-        Differs(Difference difference) {
+    /** Ends the comparison of a folder that is clearly another one. */
+    private static final class TooManyDifferences extends RuntimeException {
+        TooManyDifferences() {
             super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
-            this.difference = difference;
         }
     }
 
@@ -51,28 +48,33 @@ final class ExistingTarget {
     static void requireEqual(
             Path target, TreeDownload download, TreeIndex index, boolean mayLack, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
-        Optional<Difference> difference = firstDifference(target, download, index, mayLack, progress);
-        if (difference.isEmpty()) return;
+        List<Difference> found = differences(target, download, index, mayLack, progress);
+        if (found.isEmpty()) return;
+        String named = found.stream()
+                .limit(PathList.MAX_NOTED)
+                .map(difference -> TreePaths.quote(difference.path()) + ": "
+                        + difference.kind().description())
+                .collect(Collectors.joining(", "));
         throw ErrorCode.FILE_EXISTS.exception(
                 target + " exists and differs from "
                         + download.tree().reference() + " ("
-                        + TreePaths.quote(difference.get().path()) + ": "
-                        + difference.get().kind().description() + ")",
+                        + named + (found.size() > PathList.MAX_NOTED ? ", and more)" : ")"),
                 "choose another name (-o NAME) or folder (--into DIR), or add --force, which replaces the artifact's own files and deletes no others");
     }
 
-    private static Optional<Difference> firstDifference(
+    private static List<Difference> differences(
             Path target, TreeDownload download, TreeIndex index, boolean mayLack, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
-        if (!hasKindOf(index, target)) return Optional.of(new Difference(".", Difference.Kind.KIND));
-        ScanOptions options = TreePublisher.scanOptions(List.of("/lost+found/"), LinkPolicy.KEEP_OUTSIDE);
+        if (!hasKindOf(index, target)) return List.of(new Difference(".", Difference.Kind.KIND));
+        List<Difference> found = new ArrayList<>();
         try {
-            FolderComparison.compare(index, target, download.filter(), options, progress, difference -> {
-                if (!mayLack || difference.kind() != Difference.Kind.MISSING) throw new Differs(difference);
+            FolderComparison.compare(index, target, download.filter(), FolderScans.like(null), progress, difference -> {
+                if (!mayLack || difference.kind() != Difference.Kind.MISSING) found.add(difference);
+                if (found.size() > PathList.MAX_NOTED) throw new TooManyDifferences();
             });
-            return Optional.empty();
-        } catch (Differs e) {
-            return Optional.of(e.difference);
+            return found;
+        } catch (TooManyDifferences e) {
+            return found;
         }
     }
 }

@@ -1,10 +1,13 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.service.download.FetchEstimate;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.UpdatePreview;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentListener;
@@ -15,6 +18,7 @@ import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,17 +28,7 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
     /** Fails where the download would be refused. */
     public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        TreeDownload download = TreeDownload.of(request);
-        try (IndexCache.Lease lease = indexes.open(download, listener);
-                TreeUpdate update = new TreeUpdate(
-                        request,
-                        download,
-                        lease.index(),
-                        heldTrees,
-                        new HashingEvents(request.fileName(), listener).as(StepProgress.SEARCHING))) {
-            TreeIndex index = lease.index();
-            download.requireAcceptable(index);
-            update.examineTarget();
+        return examine(request, listener, (download, index, update) -> {
             String target = request.target().toString();
             long sizeBytes = download.filter().bytesOf(index);
             if (update.isUpToDate()) return new FetchEstimate(target, sizeBytes, 0, 0, 0);
@@ -47,7 +41,47 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
             return plan == null
                     ? new FetchEstimate(
                             target, sizeBytes, fetchBytes, new FileProgress(index, download.filter()).total(), 0)
-                    : new FetchEstimate(target, sizeBytes, fetchBytes, plan.countWritten(), plan.countRemoved());
+                    : new FetchEstimate(
+                            target,
+                            sizeBytes,
+                            fetchBytes,
+                            plan.changes().added().count()
+                                    + plan.changes().changed().count(),
+                            plan.changes().removed().count());
+        });
+    }
+
+    /** The same by paths. */
+    public UpdatePreview preview(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return examine(request, listener, (download, index, update) -> {
+            UpdatePlan plan = update.plan();
+            if (plan != null) return new UpdatePreview(plan.changes(), plan.keptEdits());
+            TreeChanges.Builder changes = new TreeChanges.Builder();
+            if (!update.isUpToDate())
+                EntryPair.of(List.of(), download.filter().entriesOf(index)).forEach(changes::add);
+            return new UpdatePreview(changes.build(), new TreeChanges.Builder().build());
+        });
+    }
+
+    private interface Summary<T> {
+        T of(TreeDownload download, TreeIndex index, TreeUpdate update) throws IOException, InterruptedException;
+    }
+
+    private <T> T examine(FetchRequest.Tree request, AgentListener listener, Summary<T> summary)
+            throws AgentException, IOException, InterruptedException {
+        TreeDownload download = TreeDownload.of(request);
+        try (IndexCache.Lease lease = indexes.open(download, listener);
+                TreeUpdate update = new TreeUpdate(
+                        request,
+                        download,
+                        lease.index(),
+                        heldTrees,
+                        new HashingEvents(request.fileName(), listener).as(StepProgress.SEARCHING))) {
+            TreeIndex index = lease.index();
+            download.requireAcceptable(index);
+            update.examineTarget();
+            return summary.of(download, index, update);
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         }

@@ -10,7 +10,6 @@ import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
-import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeReport;
@@ -106,11 +105,12 @@ final class TreeTarget implements JobTarget {
                     index,
                     indexes.fileOf(download.tree()),
                     indexes.cutListOf(download),
-                    update.needed());
+                    update.needed(),
+                    update.history().event());
             JobResult result = update.isUpToDate()
-                    ? adopt(download, arrival, job, listener)
+                    ? adopt(download, arrival, update, job, listener)
                     : transfer(download, arrival, update, base, job, listener);
-            if (result.isFinished()) update.edited().ifPresent(edited -> listener.on(keptEdits(edited)));
+            if (result.isFinished()) update.reportEdits(listener);
             return result;
         } catch (InvalidIndexException e) {
             unfinished.giveUp(request, true);
@@ -135,17 +135,19 @@ final class TreeTarget implements JobTarget {
                         .command("versions " + download.tree().artifact()));
     }
 
-    private static AgentEvent keptEdits(UpdatePlan.Sample edited) {
-        return new AgentEvent.Note("kept your changes to " + edited + "; --force discards them");
-    }
-
-    private JobResult adopt(TreeDownload download, TreeSeeder.Arrival arrival, JobControl job, AgentListener listener)
+    private JobResult adopt(
+            TreeDownload download,
+            TreeSeeder.Arrival arrival,
+            TreeUpdate update,
+            JobControl job,
+            AgentListener listener)
             throws IOException, InterruptedException {
         job.opened(request.contentId().sizeBytes());
         unfinished.giveUp(request, true);
         request.left().forgetMap();
-        if (arrival.present().selectsAll())
-            seeder.adopt(arrival, hashing(job, listener).as(StepProgress.CHECKING));
+        boolean isRecorded = arrival.present().selectsAll()
+                && seeder.adopt(arrival, hashing(job, listener).as(StepProgress.CHECKING));
+        if (!isRecorded) update.history().recordUnchanged(arrival.indexFile(), arrival.present());
         listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
         TreeIndex index = arrival.index();
         ChunkSet chunks = download.filter().chunksOf(index);
@@ -261,7 +263,7 @@ final class TreeTarget implements JobTarget {
                 hashing(job, listener).as(StepProgress.CHECKING));
         long bytes = part.receivedBytes();
         listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
-        update.beginReplacing();
+        update.history().beginUpdate(arrival.indexFile());
         part.finish(request.destination().force(), needed);
         // The tree is in place, so it gets its record even if the download was cancelled during the sync.
         boolean wasInterrupted = Thread.interrupted();

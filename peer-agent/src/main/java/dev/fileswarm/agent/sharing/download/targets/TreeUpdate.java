@@ -4,7 +4,7 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
-import dev.fileswarm.agent.content.tree.staging.FormerVersion;
+import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.content.tree.staging.KeptFiles;
 import dev.fileswarm.agent.content.tree.staging.LinkPlan;
 import dev.fileswarm.agent.content.tree.staging.UntouchedFiles;
@@ -12,10 +12,9 @@ import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
-import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseSearch;
 import java.io.IOException;
@@ -47,7 +46,7 @@ final class TreeUpdate implements AutoCloseable {
     /** Null if the target is created as a whole, or was found equal without a record. */
     private @Nullable UpdatePlan plan;
 
-    private @Nullable LeasedCopy former;
+    private final TargetHistory history;
 
     /** Null unless a new target shares files with the copy of another version. */
     private @Nullable LinkPlan links;
@@ -62,6 +61,7 @@ final class TreeUpdate implements AutoCloseable {
         this.index = index;
         this.heldTrees = heldTrees;
         this.progress = progress;
+        this.history = new TargetHistory(request, download.tree(), index, heldTrees);
     }
 
     /** Compares an existing target with the tree, and fails if the download may not change it. Call this first. */
@@ -73,11 +73,11 @@ final class TreeUpdate implements AutoCloseable {
             return;
         }
         boolean hasRightKind = ExistingTarget.hasKindOf(index, target);
-        Optional<LeasedCopy> recorded =
-                hasRightKind ? heldTrees.downloadedTo(target, download.tree().artifact()) : Optional.empty();
-        recorded.ifPresent(leases::add);
-        former = recorded.filter(copy -> copy.index().isSingleFile() == index.isSingleFile())
-                .orElse(null);
+        boolean isSubscribed = download.tree().hardLinks() != null;
+        Optional<LeasedCopy> subscribed = hasRightKind && isSubscribed ? leaseSubscribed(target) : Optional.empty();
+        BaseFiles former = hasRightKind && !isSubscribed
+                ? history.openBase(progress)
+                : subscribed.filter(this::hasSameKind).map(LeasedCopy::files).orElse(null);
         if (former == null && !force) {
             // An empty folder is filled file by file, so an interrupted run leaves a part of the tree in it.
             boolean mayLack = hasRightKind
@@ -88,11 +88,13 @@ final class TreeUpdate implements AutoCloseable {
             if (isUpToDate) return;
         }
         if (hasRightKind) {
-            if (former != null && !force) requireOneVersion(former.record());
-            FormerVersion before = former == null ? null : former.asFormerVersion(download.id());
-            plan = UpdatePlan.make(index, download.filter(), target, before, force, progress);
-            boolean isRecorded = former != null
-                    && former.record().tree().equals(download.tree().id());
+            plan = UpdatePlan.make(index, download.filter(), target, former, history.rules(), progress);
+            history.requireNoConflict(plan);
+            boolean isRecorded = history.isCurrent()
+                    || subscribed
+                            .filter(copy ->
+                                    copy.record().tree().equals(download.tree().id()))
+                            .isPresent();
             isUpToDate = plan.changesNothing() && (isRecorded || !plan.leavesDifferences());
         } else {
             ExistingTarget.requireNoFolder(target);
@@ -104,30 +106,24 @@ final class TreeUpdate implements AutoCloseable {
         if (wanted == null || wanted.base() == null) return;
         Path base = Path.of(wanted.base());
         if (!Files.exists(base)) return;
-        LeasedCopy copy =
-                heldTrees.downloadedTo(base, download.tree().artifact()).orElse(null);
-        if (copy == null) return;
-        leases.add(copy);
-        linkBase = copy;
-        if (copy.index().isSingleFile() == index.isSingleFile())
-            links = LinkPlan.make(index, base, copy.asFormerVersion(download.id()), wanted.policy());
+        linkBase = leaseSubscribed(base).orElse(null);
+        if (linkBase != null && hasSameKind(linkBase))
+            links = LinkPlan.make(index, base, linkBase.files(), wanted.policy());
     }
 
-    /** Updating another part than was downloaded would leave files of two versions, of which only one can be recorded. */
-    private void requireOneVersion(TreeCopy recorded) throws AgentException {
-        TreeRequest wanted = download.tree();
-        boolean isSamePart = recorded.include().equals(wanted.include())
-                && recorded.exclude().equals(wanted.exclude());
-        if (isSamePart || download.filter().selectsAll() || recorded.tree().equals(wanted.id())) return;
-        throw ErrorCode.FILE_EXISTS.exception(
-                request.target() + " holds v" + recorded.version()
-                        + ", and updating only this part would mix two versions",
-                "use the patterns of the earlier download or none, or choose another name (-o NAME)");
+    private Optional<LeasedCopy> leaseSubscribed(Path root) throws IOException {
+        Optional<LeasedCopy> found = heldTrees.subscribedAt(
+                root, copy -> copy.artifact().equals(download.tree().artifact()));
+        found.ifPresent(leases::add);
+        return found;
     }
 
-    /** Call this before the first file of the target is replaced. */
-    void beginReplacing() throws IOException {
-        if (former != null && !former.record().tree().equals(download.tree().id())) former.beginUpdate(download.id());
+    private boolean hasSameKind(LeasedCopy copy) {
+        return copy.index().isSingleFile() == index.isSingleFile();
+    }
+
+    TargetHistory history() {
+        return history;
     }
 
     /** Whether nothing has to be written. */
@@ -155,9 +151,9 @@ final class TreeUpdate implements AutoCloseable {
         return untouched().needed(download.filter());
     }
 
-    /** The files that stay as the user has changed them, if there are any. */
-    Optional<UpdatePlan.Sample> edited() throws IOException {
-        return plan == null ? Optional.empty() : Optional.of(plan.edited()).filter(sample -> sample.count() > 0);
+    /** Names the user's edits, once the download has finished. */
+    void reportEdits(AgentListener listener) throws AgentException, InterruptedException {
+        if (plan != null) history.report(plan, download.filter(), listener);
     }
 
     private KeptFiles kept() {
@@ -187,7 +183,8 @@ final class TreeUpdate implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         leases.forEach(LeasedCopy::close);
+        history.close();
     }
 }

@@ -19,10 +19,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The folder in the home that belongs to one {@link TreeCopy}: its record, its {@link TreeMetadata}, its manifest, its patch, and a snapshot. */
@@ -103,18 +101,17 @@ record CopyFolder(Path path) {
         return Files.getLastModifiedTime(recordFile());
     }
 
-    /** The ids of the trees that updates have begun to write over this copy. A finished update deletes this folder. */
-    List<String> begunUpdates() throws IOException {
-        return Files.exists(updatesFile()) ? Files.readAllLines(updatesFile()) : List.of();
+    /** Whether the working copy at the copy's path has taken this copy into account, or needs not. */
+    boolean isAccountedFor() {
+        return Files.exists(accountedFile());
     }
 
-    void addBegunUpdate(String treeId) throws IOException {
-        Set<String> ids = new LinkedHashSet<>(begunUpdates());
-        if (ids.add(treeId)) PrivateFiles.write(updatesFile(), String.join("\n", ids) + "\n");
+    void markAccountedFor() throws IOException {
+        Files.write(accountedFile(), new byte[0]);
     }
 
-    private Path updatesFile() {
-        return path.resolve("begun-updates");
+    private Path accountedFile() {
+        return path.resolve("accounted");
     }
 
     TreeMetadata metadata() {

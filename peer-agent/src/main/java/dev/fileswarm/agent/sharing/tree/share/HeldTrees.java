@@ -1,9 +1,12 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.sharing.tree.work.PrivateFolders;
+import dev.fileswarm.agent.sharing.tree.work.WorkingCopies;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.signing.Scope;
@@ -11,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -36,17 +40,29 @@ public final class HeldTrees {
         this.trees = trees;
     }
 
-    /** The version of an artifact that was downloaded to a path. A pushed folder is the user's own, and never counts. */
-    public Optional<LeasedCopy> downloadedTo(Path target, String artifact) throws IOException {
-        return downloadedTo(target, copy -> copy.artifact().equals(artifact));
+    public WorkingCopies workingCopies() {
+        return trees.workingCopies();
     }
 
-    /** The copy that was downloaded to a path, if its record meets a condition. */
-    public Optional<LeasedCopy> downloadedTo(Path target, Predicate<TreeCopy> condition) throws IOException {
-        return trees.downloadsAt(target.toRealPath(), condition).stream()
-                .filter(tree -> condition.test(tree.copy()))
+    /** The copy of a subscription's version at a path, if its record meets a condition. */
+    public Optional<LeasedCopy> subscribedAt(Path root, Predicate<TreeCopy> condition) throws IOException {
+        return trees.at(root.toRealPath(), condition.and(copy -> copy.origin() == TreeCopy.Origin.DOWNLOADED)).stream()
                 .max(Comparator.comparingInt(tree -> tree.copy().chunks().size()))
                 .flatMap(HeldTrees::lease);
+    }
+
+    /** Opens the block hashes that a folder's copy of a tree has. Those of chunks that it did not need are zeros. */
+    public Optional<BlockHashFile> blockHashesAt(Path realPath, String treeId) {
+        List<SharedTree> copies = trees.at(realPath, copy -> copy.tree().equals(treeId));
+        if (copies.isEmpty()) return Optional.empty();
+        SharedTree fullest = Collections.max(
+                copies, Comparator.comparingInt(tree -> tree.copy().chunks().size()));
+        try {
+            return Optional.of(
+                    BlockHashFile.openReadOnly(fullest.folder().metadata().blockHashes()));
+        } catch (IOException e) {
+            return Optional.empty(); // withdrawn meanwhile
+        }
     }
 
     /** The copies most likely to share files with an artifact: its own versions from the newest, then others. */
@@ -98,12 +114,12 @@ public final class HeldTrees {
                 request instanceof FetchRequest.Tree version ? version.tree().artifact() : "";
         List<Path> bases = new ArrayList<>(request.options().reusePaths());
         bases.add(request.target());
-        for (TreeCopy copy : trees.privateCopies()) {
+        for (PrivateFolders.Holder copy : trees.privateCopies()) {
             if (copy.artifact().equals(artifact)) continue;
             for (Path base : bases) {
-                if (!overlap(base, Path.of(copy.path()))) continue;
+                if (!overlap(base, copy.path())) continue;
                 throw ErrorCode.FILE_REFUSED.exception(
-                        base + " has files of the private " + copy.reference()
+                        base + " has files of the private " + copy.artifact() + ":v" + copy.version()
                                 + ", which this download could pass on to machines that are not its readers",
                         "use another path, or delete those files first");
             }

@@ -1,11 +1,9 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.content.tree.FileIdentity;
-import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
-import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;
-import dev.fileswarm.agent.content.tree.staging.FormerVersion;
+import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.peer.delta.BaseContent;
 import dev.fileswarm.agent.swarm.tree.reuse.HeldTree;
 import java.io.IOException;
@@ -45,16 +43,9 @@ public final class LeasedCopy implements HeldTree, AutoCloseable {
         return tree.metadata().stream().skip(1).findFirst().map(MetadataSource::asBase);
     }
 
-    /** Describes this copy for an update to a tree. An unfinished update to another tree makes the record inaccurate. */
-    public FormerVersion asFormerVersion(TreeId next) throws IOException {
-        boolean isSettled = tree.folder().begunUpdates().stream().allMatch(next.toString()::equals);
-        PathFilter downloaded = PathFilter.of(record().include(), record().exclude());
-        return lease.copy().asFormerVersion(entry -> isSettled && downloaded.selects(entry));
-    }
-
-    /** Records durably that files of another tree are about to replace those of this copy. */
-    public void beginUpdate(TreeId next) throws IOException {
-        tree.folder().addBegunUpdate(next.toString());
+    /** The files of a whole copy. The result is closed with this lease. */
+    public BaseFiles files() {
+        return lease.copy().asBase();
     }
 
     @Override

@@ -9,9 +9,10 @@ import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
-import dev.fileswarm.agent.content.tree.staging.FormerVersion;
+import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a {@link TreeCopy}, seen through its open metadata. Thread-safe. */
@@ -100,8 +100,8 @@ final class OpenCopy implements Closeable {
         return manifest;
     }
 
-    FormerVersion asFormerVersion(Predicate<TreeEntry> isAccurate) {
-        return new FormerVersion(index, blockHashes, identities, isAccurate);
+    BaseFiles asBase() {
+        return new BaseFiles(index, PathFilter.ALL, identities, mapped, blockHashes);
     }
 
     Optional<Path> findUnchanged(TreeEntry.File file) {

@@ -28,13 +28,18 @@ import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.sharing.artifact.PublishListener;
 import dev.fileswarm.agent.sharing.artifact.TagMoves;
 import dev.fileswarm.agent.sharing.artifact.VersionDraft;
+import dev.fileswarm.agent.sharing.tree.work.Lineage;
+import dev.fileswarm.agent.sharing.tree.work.PushReview;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -82,9 +87,22 @@ final class Push implements AutoCloseable {
         this.salt = salt;
         this.listener = listener;
         this.progress = new HashingEvents(target.name().value(), listener);
-        this.previous = trees.metadataAt(source).orElse(null);
+        this.previous = previousScan(trees, source);
         this.folder = trees.createFolder(salt.isPresent());
         this.patch = new PushPatch(patchBases, request, salt, folder, progress);
+    }
+
+    /** The hashes of the newest whole copy at a path, which spare reading the unchanged files. */
+    static @Nullable TreeMetadata previousScan(SharedTrees trees, Path source) throws IOException {
+        trees.workingCopies().listAt(source); // the copies of a renamed folder follow it
+        return trees.at(source, copy -> copy.path().equals(source.toString()) && copy.heldChunks() == null).stream()
+                .max(Comparator.comparingLong(tree -> tree.copy().version()))
+                .map(tree -> tree.folder().metadata())
+                .orElse(null);
+    }
+
+    TreeMetadata metadata() {
+        return folder.metadata();
     }
 
     /** Hashes the source. The same read fills the patch, and makes a durable snapshot. */
@@ -95,10 +113,13 @@ final class Push implements AutoCloseable {
                 : TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
     }
 
-    /** Reports the safety warnings, and returns the finding of the guard. */
+    /** Reports the concerns about the folder's history and the safety warnings. Returns the finding of the {@link ShrinkGuard}. */
     @Nullable
-    String review(ScanSummary summary, ShrinkGuard guard) throws AgentException {
-        String shrinkage = guard.check(request, summary);
+    String review(ScanSummary summary, PushReview history, @Nullable SignedVersion current)
+            throws AgentException, IOException, InterruptedException {
+        String shrinkage = ShrinkGuard.check(request, summary, current);
+        if (isOfUsersFolder()) history.examine(current == null ? null : ArtifactVersion.of(current), salt.isPresent());
+        history.requireConsent(this::warn);
         PushWarnings.report(request, summary, salt.isPresent(), shrinkage, this::warn);
         return shrinkage;
     }
@@ -121,7 +142,7 @@ final class Push implements AutoCloseable {
     }
 
     /** Records the copy as pending, and then sends the signed version and the tag's move to the tracker. */
-    PublishedVersion publish(ScanResult scan, TagMoves moves) throws AgentException, IOException {
+    PublishedVersion publish(ScanResult scan, PushReview history, TagMoves moves) throws AgentException, IOException {
         ScanSummary summary = scan.summary();
         VersionDraft draft = new VersionDraft(
                 scan.id().toString(),
@@ -129,9 +150,19 @@ final class Push implements AutoCloseable {
                 summary.totalFileBytes(),
                 summary.fileCount(),
                 request.message(),
-                attributes(scan.cuts()));
+                attributes(scan.cuts(), history.base()));
         try {
             return moves.publish(target, draft, new PublishListener() {
+                @Override
+                public void replacing(ArtifactVersion current) throws AgentException, IOException {
+                    reviewAgain(history, current);
+                }
+
+                @Override
+                public boolean isConditional() {
+                    return request.consent().ifCurrent();
+                }
+
                 @Override
                 public void sending(ArtifactVersion version) throws IOException {
                     TreeCopy copy = TreeCopy.pushed(version, scan.cuts(), source, request);
@@ -154,7 +185,18 @@ final class Push implements AutoCloseable {
         }
     }
 
-    /** Serves the copy, in place of those that it makes obsolete. */
+    /** Another writer may have pushed since {@link #review}. */
+    private void reviewAgain(PushReview history, ArtifactVersion current) throws AgentException, IOException {
+        try {
+            if (isOfUsersFolder()) history.reexamine(current);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("comparing with " + current.reference());
+        }
+        history.requireConsent(this::warn);
+    }
+
+    /** Serves and records the copy, in place of those that it makes obsolete. */
     void serve(ScanResult scan, PublishedVersion published) throws IOException, InterruptedException {
         ContentId cuts = scan.cuts();
         if (!published.created()) {
@@ -163,7 +205,8 @@ final class Push implements AutoCloseable {
             folder.sync();
         }
         if (isMoved()) moveToSnapshot();
-        trees.add(TreeCopy.pushed(published.version(), cuts, source, request), folder);
+        TreeCopy copy = TreeCopy.pushed(published.version(), cuts, source, request);
+        trees.add(copy, folder, isOfUsersFolder() ? copy.push() : null);
         isServed = true;
     }
 
@@ -221,15 +264,21 @@ final class Push implements AutoCloseable {
         listener.on(new AgentEvent.Warning(text));
     }
 
+    /** An import pushes a temporary folder, which has no history. */
+    private boolean isOfUsersFolder() {
+        return !request.move();
+    }
+
     private boolean isMoved() throws IOException {
         return request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
     }
 
-    private Map<String, String> attributes(@Nullable ContentId cuts) {
+    private Map<String, String> attributes(@Nullable ContentId cuts, Lineage base) {
         Map<String, String> attributes = new HashMap<>(request.attributes());
         salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));
         if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());
         patchName.ifPresent(name -> attributes.put(TreeRequest.PATCH_ATTRIBUTE, name.toString()));
+        base.toAttribute().ifPresent(value -> attributes.put(TreeRequest.BASE_ATTRIBUTE, value));
         return attributes;
     }
 

@@ -1,13 +1,15 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.layout.StoreFile;
-import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
+import dev.fileswarm.agent.sharing.tree.work.PrivateFolders;
+import dev.fileswarm.agent.sharing.tree.work.WorkingCopies;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ContentId;
@@ -41,12 +43,16 @@ public final class SharedTrees implements AutoCloseable {
     private final List<SharedTree> served = new CopyOnWriteArrayList<>();
 
     private final PendingCopies pending = new PendingCopies();
+    private final WorkingCopies workingCopies;
+    private final CopyRecorder recorder;
 
     public SharedTrees(Path storeFolder, Library library, CacheBudget cacheBudget, AgentLog notices) {
         this.storeFolder = storeFolder;
         this.library = library;
         this.cacheBudget = cacheBudget;
         this.notices = notices;
+        this.workingCopies = new WorkingCopies(storeFolder, this::followMove);
+        this.recorder = new CopyRecorder(workingCopies);
     }
 
     /** Serves the copies of earlier runs, and deletes the metadata of pushes and downloads that were cut short. */
@@ -58,6 +64,12 @@ public final class SharedTrees implements AutoCloseable {
         for (SharedTree tree : served) {
             if (isSuperseded(tree)) remove(tree);
         }
+        workingCopies.restore();
+        recorder.catchUp(served);
+    }
+
+    public WorkingCopies workingCopies() {
+        return workingCopies;
     }
 
     /** An agent that ends just after an update or a push has recorded the new version, but not yet deleted the former record. */
@@ -99,10 +111,15 @@ public final class SharedTrees implements AutoCloseable {
         return library.expect(body);
     }
 
-    /** Stores and serves a copy whose folder is complete and synced, in place of the copies that it makes obsolete. */
-    void add(TreeCopy copy, CopyFolder copyFolder) throws IOException {
+    /**
+     * Stores and serves a copy whose folder is complete and synced, in place of the copies that it makes obsolete.
+     *
+     * @param event what the working copy at its path records; null if the path is none
+     */
+    void add(TreeCopy copy, CopyFolder copyFolder, @Nullable FolderEvent event) throws IOException {
         discardPending(entry -> copy.replaces(entry.copy()));
         store(copy, copyFolder);
+        recorder.record(copy, copyFolder, event);
     }
 
     /**
@@ -131,6 +148,7 @@ public final class SharedTrees implements AutoCloseable {
             pending.discard(other ->
                     other.since().isBefore(entry.since()) && entry.copy().replaces(other.copy()));
             store(entry.copy(), entry.folder());
+            recorder.recordLate(entry);
         }
     }
 
@@ -161,13 +179,12 @@ public final class SharedTrees implements AutoCloseable {
         obsolete.forEach(this::remove);
     }
 
-    /** The metadata of the newest copy at a path, from which a push can reuse hashes. */
-    Optional<TreeMetadata> metadataAt(Path path) {
-        return served.stream()
-                .filter(tree -> tree.copy().path().equals(path.toString())
-                        && tree.copy().heldChunks() == null)
-                .max(Comparator.comparingLong(tree -> tree.copy().version()))
-                .map(tree -> tree.folder().metadata());
+    /** Serves the copies of a folder from its new path. */
+    private void followMove(String artifact, Path from, Path to) throws IOException {
+        for (SharedTree tree : served) {
+            if (tree.root().equals(from) && tree.copy().artifact().equals(artifact))
+                replace(tree, tree.copy().movedTo(to));
+        }
     }
 
     /** The snapshot most likely to have files of a push: the newest of an artifact of that name, or else of that path. */
@@ -196,27 +213,28 @@ public final class SharedTrees implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Returns the records of the private copies. */
-    List<TreeCopy> privateCopies() {
+    /** Returns the private copies. */
+    public List<PrivateFolders.Holder> privateCopies() {
         return served.stream()
-                .map(SharedTree::copy)
-                .filter(copy -> copy.scope().isPrivate())
+                .filter(tree -> tree.copy().scope().isPrivate())
+                .map(tree -> new PrivateFolders.Holder(
+                        tree.copy().artifact(),
+                        tree.copy().version(),
+                        Path.of(tree.copy().path()),
+                        tree.folder().metadata().index()))
                 .toList();
     }
 
     /**
-     * Returns the copies that were downloaded to a real path. If it has no record of its own, returns those that were moved there.
+     * Returns the copies that were pushed from or downloaded to a real path, or else those whose path is now a link to it.
      *
-     * @param mayHaveMoved limits the paths that are resolved, since any may be on a network folder that does not answer
+     * @param condition also limits the paths that are resolved, since any may be on a network folder that does not answer
      */
-    List<SharedTree> downloadsAt(Path path, Predicate<TreeCopy> mayHaveMoved) {
+    List<SharedTree> at(Path path, Predicate<TreeCopy> condition) {
         List<SharedTree> recorded = served.stream()
-                .filter(tree -> tree.copy().path().equals(path.toString()))
+                .filter(tree -> tree.copy().path().equals(path.toString()) && condition.test(tree.copy()))
                 .toList();
-        return (recorded.isEmpty() ? movedTo(path, mayHaveMoved) : recorded)
-                .stream()
-                        .filter(tree -> tree.copy().origin() == TreeCopy.Origin.DOWNLOADED)
-                        .toList();
+        return recorded.isEmpty() ? movedTo(path, condition) : recorded;
     }
 
     private List<SharedTree> movedTo(Path path, Predicate<TreeCopy> candidates) {
@@ -235,7 +253,10 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Forgets the copies that were downloaded to a path. */
     void forgetDownloadsAt(Path path) {
-        downloadsAt(path, copy -> Path.of(copy.path()).endsWith(path.getFileName()))
+        at(
+                        path,
+                        copy -> copy.origin() == TreeCopy.Origin.DOWNLOADED
+                                && Path.of(copy.path()).endsWith(path.getFileName()))
                 .forEach(this::remove);
     }
 
@@ -334,6 +355,7 @@ public final class SharedTrees implements AutoCloseable {
      * @param evenIfNotDue whether to check the files of a large tree too, which is otherwise done rarely
      */
     public void recheck(boolean evenIfNotDue) {
+        workingCopies.prune();
         for (SharedTree tree : served) {
             try {
                 if (trackPresence(tree)) tree.maintain(evenIfNotDue);

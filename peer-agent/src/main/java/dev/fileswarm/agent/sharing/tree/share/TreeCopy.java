@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
+import dev.fileswarm.agent.sharing.tree.work.KnownVersion;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param followsLinks whether the paths of the tree lead through symbolic links
  * @param missingSinceMillis when the path was found missing, since 1970; 0 while it exists
  * @param scopeId null for a public version
+ * @param push what the folder's working copy records; null for a download, and for a push of release 0.6.0 or earlier
  */
 public record TreeCopy(
         Origin origin,
@@ -40,7 +44,8 @@ public record TreeCopy(
         @Nullable String heldChunks,
         boolean followsLinks,
         long missingSinceMillis,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scopeId) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scopeId,
+        @JsonInclude(JsonInclude.Include.NON_NULL) FolderEvent.@Nullable Pushed push) {
 
     /** Where the copy came from. */
     public enum Origin {
@@ -64,7 +69,11 @@ public record TreeCopy(
                 null,
                 !request.snapshot() && request.links() == LinkPolicy.FOLLOW,
                 0,
-                version.scope().toStored());
+                version.scope().toStored(),
+                new FolderEvent.Pushed(
+                        KnownVersion.of(version),
+                        PushTarget.parse(request.name()).tag().name(),
+                        request.options()));
     }
 
     static TreeCopy downloaded(TreeRequest request, ContentId body, boolean hasCuts, Path path, ChunkSet held) {
@@ -81,10 +90,19 @@ public record TreeCopy(
                 held.isComplete() ? null : HexFormat.of().formatHex(held.toMap()),
                 false,
                 0,
-                request.scopeId());
+                request.scopeId(),
+                null);
     }
 
     TreeCopy missingSince(long millis) {
+        return at(path, millis);
+    }
+
+    TreeCopy movedTo(Path newPath) {
+        return at(newPath.toString(), 0);
+    }
+
+    private TreeCopy at(String newPath, long missingMillis) {
         return new TreeCopy(
                 origin,
                 artifact,
@@ -92,13 +110,14 @@ public record TreeCopy(
                 tree,
                 body,
                 cuts,
-                path,
+                newPath,
                 include,
                 exclude,
                 heldChunks,
                 followsLinks,
-                millis,
-                scopeId);
+                missingMillis,
+                scopeId,
+                push);
     }
 
     public Scope scope() {

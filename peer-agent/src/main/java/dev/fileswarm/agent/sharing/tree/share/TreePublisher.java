@@ -2,29 +2,43 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.store.StoreException;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
+import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PublishedVersion;
+import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.tree.work.Disclosure;
+import dev.fileswarm.agent.sharing.tree.work.FolderScans;
+import dev.fileswarm.agent.sharing.tree.work.PrivateFolders;
+import dev.fileswarm.agent.sharing.tree.work.PushReview;
+import dev.fileswarm.agent.sharing.tree.work.ScannedFolder;
+import dev.fileswarm.agent.sharing.tree.work.TagComparison;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Pushes a folder or a file: scans it, publishes the version, and serves it. Thread-safe. */
 public final class TreePublisher {
@@ -43,44 +57,94 @@ public final class TreePublisher {
         this.quotas = quotas;
     }
 
-    /** The options with which a push scans its source; dry runs and {@code verify} use them too. */
-    public static ScanOptions scanOptions(List<String> exclude, LinkPolicy links) throws AgentException {
-        try {
-            return ScanOptions.DEFAULT
-                    .withExcludes(exclude)
-                    .withLinks(links)
-                    .withOwnFiles(path -> OwnFiles.isOne(path) || LeftFile.isUnfinished(path));
-        } catch (IllegalArgumentException e) {
-            throw TreeProblems.badPattern(e);
-        }
+    /** Finds the private artifacts that a path has files of. */
+    public PrivateFolders privateFolders() {
+        return new PrivateFolders(trees.workingCopies(), trees::privateCopies, artifacts.grants()::isKnown);
     }
 
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         PushTarget target = parseTarget(request.name()).withStrategy(request.strategy());
-        ScanOptions listing = scanOptions(request.exclude(), request.links()).withRehash(request.rehash());
+        ScanOptions listing =
+                FolderScans.options(request.exclude(), request.links()).withRehash(request.rehash());
         Path source = resolveSource(request);
-        artifacts.moves().requireWritable(target);
+        PeerName signer = artifacts.moves().requireWritable(target);
         Optional<String> salt = artifacts.readers().saltForPush(target.reference());
         try (Push push = new Push(trees, patchBases, request, target, source, salt, listener)) {
             ScanResult scan = push.scan(listing);
-            String shrinkage = push.review(scan.summary(), shrinkGuard);
-            push.store(scan);
-            push.checkQuotas(scan, quotas, replacedHoldings(target, source));
-            PublishedVersion published;
-            // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
-            try (Library.Registration _ = trees.expect(scan.body())) {
-                published = push.publish(scan, artifacts.moves());
-                push.serve(scan, published);
+            try (ScannedFolder scanned =
+                    new ScannedFolder(source, artifacts.withOwner(target.reference()), scan, push.metadata())) {
+                PushReview history = reviewOf(scanned, request, signer);
+                String shrinkage = push.review(scan.summary(), history, currentVersion(request));
+                push.store(scan);
+                push.checkQuotas(scan, quotas, replacedHoldings(target, source));
+                PublishedVersion published;
+                // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
+                try (Library.Registration _ = trees.expect(scan.body())) {
+                    published = push.publish(scan, history, artifacts.moves());
+                    push.serve(scan, published);
+                }
+                push.cache();
+                push.advise(published);
+                return push.report(scan, published, shrinkage);
             }
-            push.cache();
-            push.advise(published);
-            return push.report(scan, published, shrinkage);
+
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         } catch (StoreException e) {
             throw request.snapshot() && !request.move() ? SnapshotAdvice.withAlternatives(e) : e;
         }
+    }
+
+    /** Scans and reviews as {@link #push} does, and keeps nothing. */
+    public PushPreview preview(PushRequest request, boolean addsReaders, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        PushTarget target = parseTarget(request.name());
+        Path source = resolveSource(request);
+        PeerName signer = artifacts.moves().requireWritable(target);
+        boolean isPrivate = addsReaders
+                || artifacts.readers().saltForPush(target.reference()).isPresent();
+        CopyFolder scratch = trees.createFolder(isPrivate);
+        try {
+            ScanResult scan = TreeScanner.scan(
+                    source,
+                    FolderScans.options(request.exclude(), request.links()),
+                    scratch.metadata(),
+                    Push.previousScan(trees, source),
+                    new HashingEvents(target.name().value(), listener));
+            SignedVersion current = currentVersion(request);
+            List<String> warnings = new ArrayList<>();
+            PushWarnings.report(
+                    request,
+                    scan.summary(),
+                    isPrivate,
+                    ShrinkGuard.check(request, scan.summary(), current),
+                    warnings::add);
+            try (ScannedFolder scanned =
+                    new ScannedFolder(source, artifacts.withOwner(target.reference()), scan, scratch.metadata())) {
+                PushReview history = reviewOf(scanned, request, signer);
+                return new PushPreview(
+                        history.changes(),
+                        history.examine(current == null ? null : ArtifactVersion.of(current), isPrivate),
+                        warnings);
+            }
+        } catch (ScanException e) {
+            throw TreeProblems.of(e);
+        } finally {
+            SharedTrees.delete(scratch);
+        }
+    }
+
+    private PushReview reviewOf(ScannedFolder folder, PushRequest request, PeerName signer) {
+        return new PushReview(
+                new Disclosure(privateFolders(), folder, request),
+                new TagComparison(
+                        folder, trees.workingCopies(), signer, new PushedVersions(artifacts, patchBases.indexes())));
+    }
+
+    private @Nullable SignedVersion currentVersion(PushRequest request) throws AgentException {
+        return TrackerProblems.explaining(() -> Optional.ofNullable(shrinkGuard.current(request)))
+                .orElse(null);
     }
 
     /** A push ends the serving of the version that was pushed in place from the same path. */

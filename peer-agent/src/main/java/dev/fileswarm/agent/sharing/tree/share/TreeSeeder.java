@@ -14,6 +14,7 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BlockHashRepair;
 import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -42,6 +43,7 @@ public final class TreeSeeder {
      *
      * @param cutList where the verified cut list is if it could be fetched; null if the version has none
      * @param present selects the files that the target has as the tree has them
+     * @param event what the target's working copy records; null for a subscription
      */
     public record Arrival(
             TreeRequest request,
@@ -49,7 +51,8 @@ public final class TreeSeeder {
             TreeIndex index,
             Path indexFile,
             @Nullable Path cutList,
-            PathFilter present) {}
+            PathFilter present,
+            @Nullable FolderEvent event) {}
 
     /** Fills the block hashes and identities of a new copy, and returns the manifest of its body. */
     private interface HashSource {
@@ -82,9 +85,9 @@ public final class TreeSeeder {
         });
     }
 
-    /** Serves an existing folder that equals the whole tree. Its blocks are hashed, unless it is served already. */
-    public void adopt(Arrival arrival, HashProgress progress) throws InterruptedException {
-        if (trees.isServed(arrival.request().id(), realPath(arrival.target()))) return;
+    /** Serves an existing folder that equals the whole tree. Its blocks are hashed, unless it is served already. Returns whether they were. */
+    public boolean adopt(Arrival arrival, HashProgress progress) throws InterruptedException {
+        if (trees.isServed(arrival.request().id(), realPath(arrival.target()))) return false;
         ContentId body = arrival.index().body();
         add(arrival, Optional.empty(), into -> {
             recordIdentities(arrival, into); // before hashing, so that a later change is noticed
@@ -95,6 +98,7 @@ public final class TreeSeeder {
                 return hashes.manifest(body);
             }
         });
+        return true;
     }
 
     /** The download has succeeded at this point, so a failure to seed, as with a full home, is only logged. */
@@ -103,9 +107,9 @@ public final class TreeSeeder {
         try {
             folder = trees.createFolder(arrival.request().scope().isPrivate());
             TreeMetadata metadata = folder.metadata();
-            linkOrCopy(arrival.indexFile(), metadata.index());
+            Placement.linkOrCopy(arrival.indexFile(), metadata.index());
             Path cutList = arrival.cutList();
-            if (cutList != null && Files.exists(cutList)) linkOrCopy(cutList, metadata.cuts());
+            if (cutList != null && Files.exists(cutList)) Placement.linkOrCopy(cutList, metadata.cuts());
             ChunkSet held = servableChunks(arrival);
             folder.writeManifest(hashes.fill(metadata));
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
@@ -118,7 +122,8 @@ public final class TreeSeeder {
                             Files.exists(metadata.cuts()),
                             realPath(arrival.target()),
                             held),
-                    folder);
+                    folder,
+                    arrival.event());
             folder = null;
         } catch (IOException | UncheckedIOException e) {
             log.warn("{} is not served to other peers: {}", arrival.target(), e.toString());
@@ -161,10 +166,6 @@ public final class TreeSeeder {
         BodyRange.read(arrival.index(), offset, into, (file, fileOffset, part) -> {
             SteadyFile.readOnce(BodyRange.locate(arrival.index(), arrival.target(), file), part, fileOffset);
         });
-    }
-
-    private static void linkOrCopy(Path from, Path to) throws IOException {
-        if (!Placement.tryLink(to, from)) Files.copy(from, to);
     }
 
     /** Copies are recorded by their real path, as pushed folders are. */

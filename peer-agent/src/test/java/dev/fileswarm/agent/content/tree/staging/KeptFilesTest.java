@@ -14,6 +14,7 @@ import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +34,9 @@ class KeptFilesTest {
                 TreeIndex index = TreeIndex.open(next.index());
                 BlockHashFile hashes = BlockHashFile.openReadOnly(next.blockHashes())) {
             identities.put(0, FileIdentity.of(target.resolve("large")));
-            FormerVersion recorded = new FormerVersion(formerIndex, formerHashes, identities, _ -> true);
-            KeptFiles kept = UpdatePlan.make(index, PathFilter.ALL, target, recorded, false, HashProgress.NONE)
+            BaseFiles recorded = new BaseFiles(formerIndex, PathFilter.ALL, identities, new BitSet(), formerHashes);
+            KeptFiles kept = UpdatePlan.make(
+                            index, PathFilter.ALL, target, recorded, UpdateRules.DOWNLOADED, HashProgress.NONE)
                     .kept();
             Files.delete(target.resolve("large"));
 

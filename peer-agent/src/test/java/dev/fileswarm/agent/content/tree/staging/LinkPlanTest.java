@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
@@ -15,6 +16,7 @@ import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +53,10 @@ class LinkPlanTest {
                 FileIdentityTable identities = FileIdentityTable.open(metadata.identities())) {
             manifest = hashes.manifest(index.body());
             plan = LinkPlan.make(
-                    index, base, new FormerVersion(index, hashes, identities, _ -> true), HardLinkPolicy.ALL);
+                    index,
+                    base,
+                    new BaseFiles(index, PathFilter.ALL, identities, new BitSet(), hashes),
+                    HardLinkPolicy.ALL);
         }
     }
 

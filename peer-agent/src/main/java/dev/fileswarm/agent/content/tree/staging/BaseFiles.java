@@ -1,0 +1,114 @@
+package dev.fileswarm.agent.content.tree.staging;
+
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.Volume;
+import dev.fileswarm.agent.content.tree.BlockHashFile;
+import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.Bytecode;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.ThreeWay;
+import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files that a folder had after its last download or push. Every difference on disk is the user's edit.
+ *
+ * @param selection the part of the index that the folder had
+ * @param mapped see {@link TreeMetadata#mapped}
+ * @param blockHashes those of the index's body; null if they are not at hand, which costs reading the files that an update keeps
+ */
+public record BaseFiles(
+        TreeIndex index,
+        PathFilter selection,
+        FileIdentityTable identities,
+        BitSet mapped,
+        @Nullable BlockHashFile blockHashes)
+        implements Closeable {
+    /** A status must be quick, so a larger file counts as edited if it was touched. */
+    private static final long MAX_STATUS_HASH_BYTES = 16 << 20;
+
+    public static BaseFiles open(TreeMetadata metadata, PathFilter selection) throws IOException {
+        BitSet mapped = metadata.readMapped();
+        TreeIndex index = TreeIndex.open(metadata.index());
+        try {
+            return new BaseFiles(index, selection, FileIdentityTable.openReadOnly(metadata.identities()), mapped, null);
+        } catch (IOException e) {
+            index.close();
+            throw e;
+        }
+    }
+
+    /** A view with block hashes, which stay the caller's to close. */
+    public BaseFiles with(@Nullable BlockHashFile hashes) {
+        return new BaseFiles(index, selection, identities, mapped, hashes);
+    }
+
+    public Iterable<TreeEntry> entries() {
+        return selection.entriesOf(index);
+    }
+
+    /** Pairs a part of the base with that part of a version. Single files are a pair whatever their names. */
+    public Iterable<EntryPair> pairWith(TreeIndex next, PathFilter part) {
+        if (!index.isSingleFile() || !next.isSingleFile())
+            return EntryPair.of(part.among(entries()), part.entriesOf(next));
+        return List.of(new EntryPair(
+                index.entries().iterator().next(), next.entries().iterator().next()));
+    }
+
+    /** The identity under which a file is known to have the entry's content. */
+    Optional<FileIdentity> identityOf(@Nullable TreeEntry entry) throws IOException {
+        return entry instanceof TreeEntry.File file && !mapped.get(file.number())
+                ? identities.get(file.number())
+                : Optional.empty();
+    }
+
+    /** Returns the entry if it is a file that still has its recorded identity. */
+    TreeEntry.@Nullable File vouchedFor(@Nullable TreeEntry entry, FileStatus status) throws IOException {
+        return entry instanceof TreeEntry.File file && identityOf(file).equals(Optional.of(status.identity()))
+                ? file
+                : null;
+    }
+
+    /** Finds the files and links of the base that a folder has changed or removed. */
+    public void findEdits(Path root, boolean followsLinks, TreeChanges.Builder edits)
+            throws IOException, InterruptedException {
+        Volume volume = new Volume(index.isSingleFile() ? root.resolveSibling(".") : root);
+        for (TreeEntry entry : entries()) {
+            if (entry instanceof TreeEntry.Folder || Bytecode.isCache(entry)) continue;
+            Path path = BodyRange.locate(index, root, entry);
+            if (followsLinks && Files.exists(path)) path = path.toRealPath();
+            FileStatus status = FileStatus.find(path).orElse(null);
+            if (status == null) edits.removed().add(entry.path());
+            else if (isEdited(entry, path, status, volume)) edits.changed().add(entry.path());
+        }
+    }
+
+    private boolean isEdited(TreeEntry entry, Path path, FileStatus status, Volume volume)
+            throws IOException, InterruptedException {
+        TargetEntry found = new TargetEntry(path, status, vouchedFor(entry, status), HashProgress.NONE);
+        return (found.recorded() == null && status.identity().sizeBytes() > MAX_STATUS_HASH_BYTES)
+                || ThreeWay.of(new EntryPair(entry, entry), found::hasContentOf) == ThreeWay.LOCAL
+                || (!found.hasModeOf(entry) && !volume.hasFixedModes());
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (identities) {
+            index.close();
+        }
+    }
+}

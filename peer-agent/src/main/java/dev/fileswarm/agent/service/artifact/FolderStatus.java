@@ -1,0 +1,25 @@
+package dev.fileswarm.agent.service.artifact;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this machine remembers of a folder or file that it has pushed or downloaded.
+ *
+ * @param artifact {@code OWNER/NAME}
+ * @param parts oldest first; a later one overrides an earlier one where they overlap
+ * @param isPrivate whether one of the parts' versions is private
+ * @param lastPush null if the folder was never pushed to this artifact
+ */
+@NullMarked
+public record FolderStatus(
+        String path,
+        String artifact,
+        String tag,
+        List<Part> parts,
+        boolean isPrivate,
+        @Nullable PushOptions lastPush) {
+    /** The version of the paths that the patterns select, which is of all paths if there are none. */
+    public record Part(long version, String tree, List<String> include, List<String> exclude) {}
+}

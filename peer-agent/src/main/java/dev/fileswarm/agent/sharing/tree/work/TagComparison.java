@@ -1,0 +1,152 @@
+package dev.fileswarm.agent.sharing.tree.work;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.content.tree.ThreeWay;
+import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a folder that is about to be pushed with the version that it would replace.
+ *
+ * @param signer the name under which this machine pushes
+ */
+public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName signer, Versions versions) {
+    /** Looks up what other machines have pushed. */
+    public interface Versions {
+        /** Empty if no online machine has the index. */
+        Optional<Path> indexOf(ArtifactVersion version) throws IOException, InterruptedException;
+
+        /** The artifact's newest versions. */
+        List<ArtifactVersion> recent(Reference artifact) throws AgentException, IOException;
+    }
+
+    /**
+     * The outcome.
+     *
+     * @param base the versions that the new one builds on
+     * @param concern says which changes of another writer the push would drop
+     */
+    public record Result(Lineage base, Optional<String> concern) {}
+
+    /** The files in which the push differs from the folder's base. */
+    public TreeChanges changes() throws IOException, InterruptedException {
+        TreeChanges.Builder changes = new TreeChanges.Builder();
+        forEachChange(folder.index(), changes::add);
+        return changes.build();
+    }
+
+    /**
+     * Compares the folder with the tag's version, which is null for a new tag.
+     *
+     * @param ifCurrent whether to fail unless the folder includes that version
+     */
+    public Result with(@Nullable ArtifactVersion current, boolean ifCurrent)
+            throws AgentException, IOException, InterruptedException {
+        FolderHistory history =
+                copies.historyOf(folder.path(), folder.artifact()).orElse(FolderHistory.NONE);
+        Lineage own = history.lineage();
+        if (current == null) return new Result(own, Optional.empty());
+        Lineage merged = own.union(Lineage.of(current));
+        if (current.tree().equals(folder.tree())) return new Result(merged, Optional.empty());
+        if (history.equalsTree(current.tree()) || own.contains(current.number())) {
+            Optional<String> excluded = ofExcludedFiles(current);
+            // Without a base, the other writers' folders keep those files.
+            return new Result(excluded.isPresent() ? Lineage.NONE : merged, excluded);
+        }
+        boolean hasBase = !history.parts().isEmpty();
+        boolean isPart = hasBase && history.lacksPaths();
+        if (!isPart && !ifCurrent && !hasOtherWriter(current, own)) return new Result(own, Optional.empty());
+
+        Optional<PathList> dropped = droppedFrom(current);
+        if (dropped.isPresent() && dropped.get().count() == 0) return new Result(merged, Optional.empty());
+        String problem = folder.path() + (isPart ? " has only a part of " : " is not based on ") + current.reference()
+                + ", which " + current.pushedBy() + " has pushed; "
+                + dropped.map(paths -> "pushing it drops what that version has at " + paths.names())
+                        .orElse("pushing it drops that version's changes, which no online machine can list");
+        String get = "get " + ShellWord.of(folder.target()) + " -o "
+                + (!hasBase ? "FOLDER" : ShellWord.of(folder.path().toString()));
+        String advice = !hasBase
+                ? "to build on that version, make your changes in a download of it: "
+                : "to build on that version, update the folder before you push: ";
+        if (ifCurrent)
+            throw ErrorCode.NOT_CURRENT.exception(
+                    "nothing was pushed, because " + problem, Advice.of(advice).command(get));
+        return new Result(own, Optional.of(problem + "; " + advice + "fileswarm " + get));
+    }
+
+    /** This machine's own version, from another folder, may include the changes of others. */
+    private boolean hasOtherWriter(ArtifactVersion current, Lineage own) throws AgentException, IOException {
+        if (isOthers(current)) return true;
+        Lineage theirs = Lineage.of(current);
+        if (theirs.size() - theirs.intersection(own).size() <= 1) return false;
+        return versions.recent(current.artifact()).stream()
+                .anyMatch(version ->
+                        theirs.contains(version.number()) && !own.contains(version.number()) && isOthers(version));
+    }
+
+    private boolean isOthers(ArtifactVersion version) {
+        return !version.pushedBy().equalsIgnoreCase(signer.value());
+    }
+
+    /** The paths at which an update would change the folder, or conflict with it. Empty if the version cannot be listed. */
+    private Optional<PathList> droppedFrom(ArtifactVersion current) throws IOException, InterruptedException {
+        Optional<Path> file = versions.indexOf(current);
+        if (file.isEmpty()) return Optional.empty();
+        PathList.Builder dropped = new PathList.Builder();
+        try (TreeIndex theirs = TreeIndex.open(file.get())) {
+            forEachChange(theirs, pair -> {
+                TreeEntry own = folder.entryAt(pair.any().path());
+                if (ThreeWay.of(pair, entry -> new EntryPair(own, entry).isUnchanged()) != ThreeWay.EQUAL)
+                    dropped.add(pair.any().path());
+            });
+        }
+        return Optional.of(dropped.build());
+    }
+
+    /** Another writer may have added files that this folder's patterns leave out. */
+    private Optional<String> ofExcludedFiles(ArtifactVersion current) throws IOException, InterruptedException {
+        if (!isOthers(current) || !folder.hasExclusions()) return Optional.empty();
+        PathList.Builder dropped = new PathList.Builder();
+        forEachChange(folder.index(), pair -> {
+            if (pair.next() == null
+                    && Files.exists(folder.path().resolve(pair.any().path()), LinkOption.NOFOLLOW_LINKS))
+                dropped.add(pair.any().path());
+        });
+        return Optional.of(dropped.build())
+                .filter(paths -> paths.count() > 0)
+                .map(paths -> "the exclusions of this push drop files of " + current.reference() + ", which "
+                        + current.pushedBy() + " has pushed: " + paths.names());
+    }
+
+    private interface ChangeVisitor {
+        void visit(EntryPair pair) throws IOException, InterruptedException;
+    }
+
+    /** Visits the files and links in which a tree differs from the folder's base. */
+    private void forEachChange(TreeIndex tree, ChangeVisitor visitor) throws IOException, InterruptedException {
+        try (Checkout checkout = copies.open(folder.path(), folder.artifact()).orElse(null)) {
+            for (EntryPair pair : checkout == null
+                    ? EntryPair.of(List.of(), tree.entries())
+                    : checkout.base().pairWith(tree, PathFilter.ALL)) {
+                if (!pair.isUnchanged() && !pair.isOnlyFolder()) visitor.visit(pair);
+            }
+        }
+    }
+}

@@ -1,0 +1,335 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import static dev.fileswarm.agent.content.tree.TestTree.describe;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.cli.AgentHomes;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.tracker.FakeTracker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import mockwebserver3.RecordedRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Anna has pushed a folder, and the writer Ben has downloaded it. Each test has an artifact of its own. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(60)
+@Tag("slow")
+class WorkingCopiesTest {
+    private AgentHomes homes;
+    private CommandLineRunner anna;
+    private CommandLineRunner ben;
+    private int count;
+    private String artifact;
+    private Path folder;
+    private Path annas;
+    private Path bens;
+
+    @BeforeAll
+    void start(@TempDir Path shared) throws IOException {
+        homes = new AgentHomes(shared);
+        anna = homes.online("anna");
+        ben = homes.online("ben");
+    }
+
+    @AfterAll
+    void stop() throws InterruptedException {
+        homes.stop();
+    }
+
+    @BeforeEach
+    void share(@TempDir Path own) throws IOException {
+        folder = own;
+        artifact = "anna/docs" + count++;
+        annas = new TestTree()
+                .file("notes", artifact)
+                .file("plan", "plan")
+                .folder("test")
+                .file("test/a", "a")
+                .file("test/b", "b")
+                .folder("train")
+                .file("train/c", "c")
+                .file("train/d", "d")
+                .writeFolder(own.resolve("annas"));
+        bens = Files.createDirectory(own.resolve("parent")).resolve("bens");
+        ok(push(anna, annas));
+        ok(anna.run("writers", artifact, "add", "ben"));
+        ok(get(ben, bens));
+    }
+
+    private Ran push(CommandLineRunner home, Path path, String... options) {
+        return run(home, options, "push", path.toString(), artifact);
+    }
+
+    private Ran get(CommandLineRunner home, Path path, String... options) {
+        return run(home, options, "get", artifact, "-o", path.toString(), "--give-up-after", "20");
+    }
+
+    private static Ran run(CommandLineRunner home, String[] options, String... command) {
+        return home.run(Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new));
+    }
+
+    /** Returns the notes and warnings. */
+    private static String ok(Ran ran) {
+        assertThat(ran.status()).as(ran.err()).isZero();
+        return ran.err();
+    }
+
+    private static String failed(Ran ran) {
+        assertThat(ran.status()).as(ran.err()).isNotZero();
+        return ran.err();
+    }
+
+    private CommandLineRunner annaTyping(String answer) {
+        return new CommandLineRunner(anna.home().getParent())
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .onTerminal()
+                .typing(answer + "\n");
+    }
+
+    private long latest() {
+        return homes.tracker()
+                .artifacts
+                .lastMove("anna", artifact.substring("anna/".length()), "latest")
+                .version()
+                .number();
+    }
+
+    private void benPushesPlan() throws IOException {
+        Files.writeString(bens.resolve("plan"), "by ben");
+        assertThat(ok(push(ben, bens, "--if-current"))).doesNotContain("warning");
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        try (Stream<Path> paths = Files.walk(from)) {
+            for (Path path : paths.toList()) Files.copy(path, to.resolve(from.relativize(path)));
+        }
+        return to;
+    }
+
+    @Test
+    void two_writers_take_turns_and_keep_their_edits() throws IOException {
+        benPushesPlan();
+        Files.writeString(annas.resolve("notes"), "by anna");
+        Files.writeString(annas.resolve("new"), "by anna");
+        Files.delete(annas.resolve("test/a"));
+
+        assertThat(ok(get(anna, annas))).contains("changes to \"notes\"", "deletion of \"test/a\"", "added: \"new\"");
+        assertThat(ok(push(anna, annas, "--if-current"))).doesNotContain("warning");
+        ok(get(ben, bens));
+
+        assertThat(describe(bens)).isEqualTo(describe(annas)).doesNotContainKey("test/a");
+        assertThat(bens.resolve("plan")).hasContent("by ben");
+        assertThat(bens.resolve("notes")).hasContent("by anna");
+    }
+
+    @Test
+    void a_conflict_names_every_file_changes_nothing_and_ends_when_the_files_are_moved_away() throws IOException {
+        List<String> names = List.of("notes", "plan", "test/a", "test/b", "train/c", "train/d");
+        for (String name : names) {
+            Files.writeString(bens.resolve(name), "by ben");
+            Files.writeString(annas.resolve(name), "by anna");
+        }
+        ok(push(ben, bens));
+        Map<String, String> before = describe(annas);
+
+        assertThat(failed(get(anna, annas))).contains(names);
+        assertThat(describe(annas)).isEqualTo(before);
+
+        for (String name : names) Files.move(annas.resolve(name), annas.resolve(name + ".mine"));
+        assertThat(ok(get(anna, annas))).contains("restored the deleted \"notes\"");
+        assertThat(describe(annas)).containsAllEntriesOf(describe(bens));
+    }
+
+    @Test
+    void a_deleted_folder_comes_back_only_with_the_file_that_was_added_to_it() throws IOException {
+        Files.writeString(bens.resolve("test/new"), "by ben");
+        ok(push(ben, bens));
+        Folders.deleteRecursively(annas.resolve("test"));
+        Folders.deleteRecursively(annas.resolve("train"));
+
+        ok(get(anna, annas));
+
+        assertThat(annas.resolve("test").toFile().list()).containsExactly("new");
+        assertThat(annas.resolve("train")).doesNotExist();
+    }
+
+    @Test
+    void a_script_that_drops_a_change_is_warned_and_the_change_stays_available() throws IOException {
+        benPushesPlan();
+        Files.writeString(annas.resolve("notes"), "by anna");
+
+        assertThat(ok(push(anna, annas, "--strict")))
+                .contains("warning", "ben has pushed", "\"plan\"")
+                .doesNotContain("\"notes\"");
+        assertThat(failed(get(ben, bens))).contains("does not build on v2", "\"notes\", \"plan\"");
+        assertThat(bens.resolve("plan")).hasContent("by ben");
+
+        ok(get(ben, bens, "--force"));
+        ok(anna.run("get", artifact + ":v2", "-o", folder.resolve("v2").toString(), "--give-up-after", "20"));
+        assertThat(folder.resolve("v2/plan")).hasContent("by ben");
+    }
+
+    @Test
+    void a_terminal_is_asked_before_it_drops_a_change() throws IOException {
+        benPushesPlan();
+
+        assertThat(failed(push(annaTyping(""), annas))).contains("\"plan\"", "Push anyway?");
+        assertThat(latest()).isEqualTo(2);
+        assertThat(ok(push(annaTyping("y"), annas))).containsOnlyOnce("\"plan\"");
+        assertThat(latest()).isEqualTo(3);
+    }
+
+    @Test
+    void a_change_that_was_merged_by_hand_is_not_dropped() throws IOException {
+        benPushesPlan();
+        Files.writeString(annas.resolve("plan"), "by ben");
+        Files.writeString(annas.resolve("notes"), "by anna");
+
+        ok(push(anna, annas, "--if-current"));
+        ok(get(ben, bens));
+
+        assertThat(describe(bens)).isEqualTo(describe(annas));
+    }
+
+    @Test
+    void if_current_fails_for_a_push_that_arrives_just_before_its_own() throws IOException {
+        Files.writeString(bens.resolve("plan"), "by ben");
+        Files.writeString(annas.resolve("notes"), "by anna");
+        ok(ben.run("push", bens.toString(), artifact + ":draft"));
+        AtomicReference<RecordedRequest> bensMove = new AtomicReference<>();
+        homes.tracker().intercept(request -> {
+            if (request.getMethod().equals("PUT") && request.getTarget().endsWith("/tags/latest")) {
+                bensMove.set(request);
+                return FakeTracker.problem(403, "not-allowed", "Held back.");
+            }
+            if (request.getMethod().equals("POST") && request.getTarget().endsWith("/versions"))
+                homes.tracker().respond(bensMove.get());
+            return null;
+        });
+        try {
+            failed(ben.run("tag", artifact + ":draft", "latest"));
+
+            assertThat(failed(push(anna, annas, "--if-current", "--json")))
+                    .contains("not-current", "plan")
+                    .doesNotContain("unknown whether");
+            assertThat(latest()).isEqualTo(2);
+        } finally {
+            homes.tracker().away(false);
+        }
+    }
+
+    @Test
+    void pushing_a_part_or_an_unrelated_folder_names_what_would_go() throws IOException {
+        Path part = folder.resolve("part");
+        ok(get(ben, part, "--include", "train/"));
+        Path unrelated = copy(bens, folder.resolve("unrelated"));
+        Files.delete(unrelated.resolve("plan"));
+
+        assertThat(failed(push(ben, part, "--if-current")))
+                .contains("only a part", "\"notes\", \"plan\", \"test/a\", \"test/b\"");
+        assertThat(ok(push(ben, unrelated))).contains("is not based on", "\"plan\"");
+    }
+
+    @Test
+    void an_exclusion_that_drops_another_writers_file_is_named() throws IOException {
+        Files.writeString(bens.resolve("run.log"), "by ben");
+        ok(push(ben, bens));
+        ok(get(anna, annas));
+
+        assertThat(ok(push(anna, annas, "--exclude", "*.log"))).contains("ben has pushed: \"run.log\"");
+        assertThat(failed(get(ben, bens))).contains("run.log");
+    }
+
+    @Test
+    void a_folder_that_is_fetched_in_two_parts_follows_the_version() throws IOException {
+        Path parts = folder.resolve("parts");
+        for (String part : List.of("train/", "test/")) ok(get(ben, parts, "--include", part));
+        for (String name : List.of("test/a", "train/c", "notes", "plan")) Files.delete(annas.resolve(name));
+        ok(push(anna, annas));
+
+        for (String part : List.of("train/", "test/")) ok(get(ben, parts, "--include", part));
+
+        assertThat(describe(parts)).isEqualTo(describe(annas));
+    }
+
+    @Test
+    void a_withdrawn_a_moved_and_a_copied_folder_are_updated() throws IOException {
+        Path copied = copy(bens, folder.resolve("copied"));
+        ok(ben.run("withdraw", bens.toString()));
+        Path moved = Files.move(bens.getParent(), folder.resolve("renamed")).resolve("bens");
+        Files.writeString(moved.resolve("plan"), "by ben");
+        Files.delete(annas.resolve("test/a"));
+        ok(push(anna, annas));
+
+        ok(get(ben, moved));
+        ok(get(ben, copied));
+
+        assertThat(moved.resolve("test/a")).doesNotExist();
+        assertThat(moved.resolve("plan")).hasContent("by ben");
+        assertThat(describe(copied)).isEqualTo(describe(annas));
+    }
+
+    @Test
+    void private_files_become_public_only_under_a_name() throws IOException {
+        String cohort = "anna/cohort" + count;
+        Path study = new TestTree()
+                .folder("patients")
+                .folder("patients/scans")
+                .file("patients/scans/1", cohort)
+                .folder("patients/flyer")
+                .file("patients/flyer/text", "hello")
+                .writeFolder(folder.resolve("study"));
+        Path patients = study.resolve("patients");
+        ok(anna.run("push", patients.toString(), cohort, "--readers", "ben", "--exclude", "flyer"));
+        ok(ben.run("get", cohort, "-o", folder.resolve("received").toString()));
+        Path copied = copy(folder.resolve("received"), folder.resolve("copied"));
+        ok(anna.run("withdraw", cohort));
+
+        assertThat(failed(anna.run("push", patients.toString())))
+                .contains("patients " + cohort + " --exclude flyer", "patients patients");
+        for (Path path : List.of(study, patients.resolve("scans"), copied))
+            assertThat(failed(anna.run("push", path.toString(), "--json"))).contains("private-files", cohort);
+        assertThat(failed(ben.run("push", folder.resolve("received").toString())))
+                .contains(cohort);
+        assertThat(ok(anna.run("push", patients.resolve("flyer").toString()))).doesNotContain("private");
+
+        assertThat(failed(annaTyping("n").run("push", patients.toString(), "open")))
+                .contains("private " + cohort, "Push anyway?");
+        assertThat(ok(anna.run("push", patients.toString(), "open", "--strict")))
+                .contains("warning", "private " + cohort);
+        assertThat(ok(anna.run("push", patients.toString(), "open"))).doesNotContain("warning");
+    }
+
+    @Test
+    void a_folder_is_private_as_soon_as_its_artifact_has_readers() throws IOException {
+        Path other = new TestTree().file("text", "other").writeFolder(folder.resolve("other"));
+        ok(push(anna, other, "--readers", "ben"));
+
+        assertThat(failed(anna.run("push", annas.toString()))).contains("private " + artifact);
+    }
+
+    @Test
+    void a_forgotten_exclusion_is_named() throws IOException {
+        ok(push(anna, annas, "--exclude", "test"));
+
+        assertThat(failed(push(annaTyping("n"), annas))).contains("--exclude test", "\"test/a\", \"test/b\"");
+        assertThat(ok(push(anna, annas, "--exclude", "/test/"))).doesNotContain("warning");
+        assertThat(ok(push(anna, annas, "--strict"))).contains("warning", "\"test/a\"");
+    }
+}
