@@ -2,9 +2,11 @@ package dev.fileswarm.agent.content.store;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** What an earlier run left of an unfinished file, as far as that can be told without opening it. */
 public final class LeftFile {
@@ -35,6 +37,12 @@ public final class LeftFile {
     /** Whether there is an unfinished file. */
     public boolean exists() {
         return Files.exists(names.data());
+    }
+
+    /** The unfinished file or staging folder, if it exists and its bytes may go to a download in this scope. */
+    public Optional<Path> asSourceFor(Scope scope) {
+        boolean isUsable = names.scope().supplies(scope) && exists() && !Files.isSymbolicLink(names.data());
+        return isUsable ? Optional.of(names.data()) : Optional.empty();
     }
 
     /** Whether a run ended while it gave the file its name, so that the unfinished one is the same: it needs {@link PartFile#finish}. */

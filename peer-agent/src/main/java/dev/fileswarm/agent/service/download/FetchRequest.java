@@ -11,6 +11,7 @@ import dev.fileswarm.protocol.signing.Scope;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -60,9 +61,14 @@ public sealed interface FetchRequest {
         return with(destination().withUmask(umask), options());
     }
 
-    /** The same, drawing on these paths too. */
+    /** The same, drawing on these paths before those that it already has. */
     default FetchRequest withReuse(List<String> paths) {
-        return with(destination(), options().withReuse(paths));
+        return with(
+                destination(),
+                options()
+                        .withReuse(Stream.concat(paths.stream(), options().reuse().stream())
+                                .distinct()
+                                .toList()));
     }
 
     default FetchRequest with(FetchTarget destination, FetchOptions options) {

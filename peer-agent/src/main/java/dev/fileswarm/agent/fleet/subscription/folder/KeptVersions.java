@@ -85,9 +85,11 @@ public final class KeptVersions {
      */
     public Changes stage(ArtifactVersion version, Set<Long> wanted, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
-        retention.discardUnfinished(wanted);
+        retention.stopUnfinished(wanted);
         try {
-            return stage(version, downloader);
+            Changes left = stage(version, downloader);
+            retention.discardUnfinished(wanted);
+            return left;
         } catch (AgentException e) {
             if (!e.is(ErrorCode.DISK_FULL) || !retention.hasSurplus(wanted)) throw e;
             retention.prune(wanted);

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.fleet.hook.Processes;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus.Leftover;
+import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -36,9 +37,22 @@ public final class Retention {
 
     /** Deletes the unfinished downloads of all but the wanted versions. */
     public void discardUnfinished(Set<Long> wanted) throws IOException, InterruptedException {
-        for (Version version : folder.state().versions()) {
-            if (version.condition() == Condition.INCOMPLETE && !wanted.contains(version.number())) remove(version);
+        for (Version version : unfinished(wanted)) remove(version);
+    }
+
+    /** The same, but the data of the newest ones stays as a source for the next download. */
+    void stopUnfinished(Set<Long> wanted) throws IOException, InterruptedException {
+        int kept = 0;
+        for (Version version : unfinished(wanted).reversed()) {
+            if (kept < FormerFiles.MAX_OVERTAKEN && store.stopDownload(version)) kept++;
+            else remove(version);
         }
+    }
+
+    private List<Version> unfinished(Set<Long> wanted) {
+        return folder.state().versions().stream()
+                .filter(version -> version.condition() == Condition.INCOMPLETE && !wanted.contains(version.number()))
+                .toList();
     }
 
     boolean hasSurplus(Set<Long> wanted) {

@@ -33,6 +33,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -174,11 +175,20 @@ public final class VersionStore {
             if (basePath != null && recorded == null) request = request.withReuse(List.of(basePath));
         }
         try {
-            return fetch(request, downloader);
+            return fetch(request.withReuse(unfinishedSourcesFor(wanted)), downloader);
         } catch (AgentException e) {
             if (e.is(ErrorCode.DISK_FULL)) discardPartialData(version); // the machine's own programs need the room
             throw e;
         }
+    }
+
+    private List<String> unfinishedSourcesFor(ArtifactVersion wanted) throws IOException {
+        List<String> paths = new ArrayList<>();
+        for (Version other : folder.state().versions()) {
+            if (other.condition() == Condition.INCOMPLETE && other.number() != wanted.number())
+                partialData(folder, other).asSourceFor(wanted.scope()).ifPresent(path -> paths.add(path.toString()));
+        }
+        return paths;
     }
 
     /** The versions that may have files of this one: itself, then the nearest of which a whole copy is online. */
@@ -216,7 +226,7 @@ public final class VersionStore {
 
     void discardPart() throws IOException {
         if (!Files.exists(folder.restoring())) return;
-        cancel(trees, part());
+        cancel(trees, part(), /* delete= */ true);
         trees.seeder().forget(part());
         Folders.deleteRecursively(folder.restoring());
     }
@@ -243,23 +253,32 @@ public final class VersionStore {
         return downloader.run(listener -> trees.jobs().start(request, listener).await());
     }
 
+    /** Ends the download of a version, and returns whether it has left any data. */
+    boolean stopDownload(Version version) throws IOException {
+        cancel(trees, folder.rootOf(version), /* delete= */ false);
+        return partialData(folder, version).exists();
+    }
+
     void discardPartialData(Version version) throws IOException {
         discardPartialData(trees, folder, version);
     }
 
     static void discardPartialData(TreeAccess trees, SubscribedFolder folder, Version version) throws IOException {
-        Path root = folder.rootOf(version);
-        cancel(trees, root);
-        LeftFile.ofTree(
-                        Objects.requireNonNull(root.getParent()),
-                        root.getFileName().toString(),
-                        new ScopedContent(ContentId.parse(version.body()), Scope.ofStored(version.scopeId())))
-                .delete();
+        cancel(trees, folder.rootOf(version), /* delete= */ true);
+        partialData(folder, version).delete();
     }
 
-    private static void cancel(TreeAccess trees, Path root) throws IOException {
+    private static LeftFile partialData(SubscribedFolder folder, Version version) throws IOException {
+        Path root = folder.rootOf(version);
+        return LeftFile.ofTree(
+                Objects.requireNonNull(root.getParent()),
+                root.getFileName().toString(),
+                new ScopedContent(ContentId.parse(version.body()), Scope.ofStored(version.scopeId())));
+    }
+
+    private static void cancel(TreeAccess trees, Path root, boolean delete) throws IOException {
         try {
-            trees.jobs().cancel(List.of(root.toString()), /* delete= */ true);
+            trees.jobs().cancel(List.of(root.toString()), delete);
         } catch (AgentException e) {
             if (!e.is(ErrorCode.DOWNLOAD_NOT_FOUND)) throw new IOException(e.getMessage(), e);
         }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -10,6 +11,7 @@ import dev.fileswarm.agent.service.event.StepMeter;
 import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.sharing.download.targets.JobControl;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
+import dev.fileswarm.agent.sharing.download.targets.JobTarget;
 import dev.fileswarm.agent.sharing.download.targets.JobTargets;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
@@ -61,7 +63,7 @@ final class JobWorker implements JobControl {
     private JobResult download(AgentListener listener) throws AgentException, IOException, InterruptedException {
         try {
             if (!job.isForeground()) recordDisplaced();
-            JobResult result = targets.of(job.request()).download(this, listener);
+            JobResult result = target().download(this, listener);
             if (result.isFinished()) formerFiles.delete(job.request(), listener);
             return result;
         } catch (StoreException e) {
@@ -69,6 +71,12 @@ final class JobWorker implements JobControl {
         } catch (CancellationException e) {
             throw (InterruptedException) new InterruptedException("cancelled").initCause(e);
         }
+    }
+
+    private JobTarget target() throws StoreException {
+        FetchRequest request = job.request();
+        return targets.of(request.withReuse(
+                formerFiles.sourcesFor(request, job.displaced().map(Job::request))));
     }
 
     private void end(JobOutcome outcome) {

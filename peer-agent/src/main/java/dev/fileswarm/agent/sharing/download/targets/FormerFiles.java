@@ -6,18 +6,24 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * What came of contents whose name another download takes, such as that of the file's next version. It is kept until that one has the
- * name, since that may never be; no list shows it meanwhile. Thread-safe.
+ * name, since that may never be; no list shows it meanwhile, but it is a source for that download. Thread-safe.
  */
 public final class FormerFiles {
+    /** How many overtaken versions a download keeps while it follows a tag. The last may have ended before it copied the one before. */
+    public static final int MAX_OVERTAKEN = 2;
+
     private static final Logger log = LoggerFactory.getLogger(FormerFiles.class);
     private static final String KEY = "download-former/";
 
@@ -40,6 +46,25 @@ public final class FormerFiles {
         catalogue.value(key(next), String.join(" ", contents));
     }
 
+    /**
+     * The paths of the data that a download can reuse, newest first.
+     *
+     * @param displaced the download whose name it has just taken, which may not have been added yet
+     */
+    public List<String> sourcesFor(FetchRequest next, Optional<FetchRequest> displaced) throws StoreException {
+        SequencedSet<String> entries = new LinkedHashSet<>(contents(next));
+        displaced.map(FormerFiles::entryOf).ifPresent(entries::addLast);
+        entries.remove(entryOf(next));
+        List<String> paths = new ArrayList<>();
+        for (String entry : entries.reversed()) {
+            parse(entry, next)
+                    .left()
+                    .asSourceFor(next.scopedContent().scope())
+                    .ifPresent(path -> paths.add(path.toString()));
+        }
+        return paths;
+    }
+
     /** Deletes what came of all others that had the name of this one. */
     public void delete(FetchRequest next, AgentListener listener) {
         List<String> contents = contents(next);
@@ -54,15 +79,19 @@ public final class FormerFiles {
         return (request instanceof FetchRequest.Tree ? TREE : "") + request.scopedContent();
     }
 
-    private void delete(String entry, FetchRequest next, AgentListener listener) {
+    private static UnfinishedFiles.Key parse(String entry, FetchRequest next) {
         boolean isTree = entry.startsWith(TREE);
         ScopedContent content = ScopedContent.parse(isTree ? entry.substring(TREE.length()) : entry);
-        UnfinishedFiles.Key former = new UnfinishedFiles.Key(next.folderPath(), next.fileName(), content, isTree);
+        return new UnfinishedFiles.Key(next.folderPath(), next.fileName(), content, isTree);
+    }
+
+    private void delete(String entry, FetchRequest next, AgentListener listener) {
+        UnfinishedFiles.Key former = parse(entry, next);
         try {
             if (!former.left().exists()) return;
             unfinished.giveUp(former, true);
             listener.on(new AgentEvent.Note("deleted an earlier, unfinished download of " + next.fileName() + " ("
-                    + content.id().shortForm() + ")"));
+                    + former.content().id().shortForm() + ")"));
         } catch (StoreException e) {
             log.warn("cannot delete an earlier, unfinished download of {}: {}", next.fileName(), e.getMessage());
         }

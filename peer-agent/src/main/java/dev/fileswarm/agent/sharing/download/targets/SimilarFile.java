@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.ChunkHasher;
 import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.SteadyFile;
@@ -78,10 +79,12 @@ final class SimilarFile {
     /** Makes this file the base of deltas. If the agent does not know its id, it is hashed only where {@code --reuse} names it. */
     Optional<Aligner> alignWith(FetchRequest request, SharedFiles shared, HashProgress listener)
             throws InterruptedException {
+        if (LeftFile.isUnfinished(path)) return Optional.empty();
         try {
             Path file = path.toRealPath();
             Optional<ContentId> known = shared.shared(file).map(SharedEntry::content);
-            if (known.isEmpty() && request.options().reusePaths().isEmpty()) return Optional.empty();
+            if (known.isEmpty() && request.options().reusePaths().stream().allMatch(LeftFile::isUnfinished))
+                return Optional.empty();
             ContentId id = known.isPresent()
                     ? known.get()
                     : ContentHasher.hash(file, ChunkLayout::standard, listener).content();
@@ -104,7 +107,9 @@ final class SimilarFile {
                 wanted.filter(chunk -> layout.chunkOffset(chunk) + layout.chunkLength(chunk) <= sizeBytes);
         candidates.removeAll(part.held());
         candidates.removeAll(part.partial());
-        if (layout.sizeBytes() <= ALWAYS_COMPARED_BYTES) return candidates;
+        // Most chunks that differ in an unfinished file have never arrived.
+        int nearChunks = LeftFile.isUnfinished(path) ? 0 : NEAR_CHUNKS;
+        if (nearChunks > 0 && layout.sizeBytes() <= ALWAYS_COMPARED_BYTES) return candidates;
 
         Manifest manifest = part.manifest().orElseThrow();
         byte[] hashes = ChunkHasher.hash(layout, candidates, file::read, progress);
@@ -112,7 +117,7 @@ final class SimilarFile {
         candidates
                 .indexes()
                 .filter(number -> manifest.hashOf(new ChunkIndex(number)).matches(hashes, number * Digest.BYTES))
-                .forEach(number -> near.set(Math.max(0, number - NEAR_CHUNKS), number + NEAR_CHUNKS + 1));
+                .forEach(number -> near.set(Math.max(0, number - nearChunks), number + nearChunks + 1));
         return candidates.filter(chunk -> near.get(chunk.value()));
     }
 }

@@ -123,11 +123,13 @@ public final class ReuseSearch {
     private static List<Path> filesBelow(Path path) throws IOException {
         List<Path> files = new ArrayList<>();
         if (!Files.exists(path)) return files; // a resumed download outlives it
+        boolean isStagingFolder = LeftFile.isUnfinished(path);
         Files.walkFileTree(path.toRealPath(), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 // Closing the map of a running download would release its lock.
                 if (LeftFile.isUnfinished(file)) return FileVisitResult.CONTINUE;
+                if (isStagingFolder && !wasDownloaded(file, attributes)) return FileVisitResult.CONTINUE;
                 if (attributes.isRegularFile()) files.add(file);
                 else if (Files.isRegularFile(file)) files.add(file.toRealPath());
                 return FileVisitResult.CONTINUE;
@@ -139,6 +141,11 @@ public final class ReuseSearch {
             }
         });
         return files;
+    }
+
+    /** The hard links in a staging folder are files of a held tree, which are found without reading them. */
+    private static boolean wasDownloaded(Path staged, BasicFileAttributes attributes) throws IOException {
+        return attributes.isRegularFile() && (int) Files.getAttribute(staged, "unix:nlink") == 1;
     }
 
     /** Whether a large file has no equal here, but may have pieces in a candidate. */
