@@ -347,6 +347,7 @@ class PrivateArtifactsTest {
     /** The attacker is given the file only to make an index that names it, and then loses it. */
     @Test
     void another_artifact_that_names_the_private_file() throws IOException {
+        Files.writeString(cluster.network.folder("attacker").resolve("config.toml"), "push-cache-size = \"0\"\n");
         Fileswarm attacker = cluster.start("attacker");
         String source = cluster.source("bait", "v2");
         attacker.run("push", source, "same-tree", "--readers", "reader").expect(0);

@@ -8,6 +8,8 @@ public enum CacheCoverage {
     ALL_FILES,
     /** At least the files under 1 MiB. */
     SMALL_FILES,
+    /** Not known yet, because the cache is being filled in the background. */
+    FILLING,
     /** Any file may be missing. */
     NONE
 }

@@ -169,6 +169,14 @@ class PushCacheTest {
         await().until(() -> agents.chunksHeld("anna", version.body()) == 7);
     }
 
+    @Test
+    void a_push_of_very_many_files_leaves_the_fill_to_the_background() throws Exception {
+        for (int number = 0; number < 10_000; number++) Files.createFile(source.resolve("empty-" + number));
+
+        assertThat(agents.push(source, "docs").cached()).isEqualTo(CacheCoverage.FILLING);
+        await().until(() -> pieces().size() == 6);
+    }
+
     private void assertDownloads(String machine, ArtifactVersion version) throws Exception {
         Path target = folder.resolve(machine);
         agents.agent(machine).fetch(request(version, target), NOBODY);

@@ -37,9 +37,11 @@ final class PushLines {
         if (!request.snapshot()
                 && report.cached() != CacheCoverage.ALL_FILES
                 && PushAdvice.SERVED_IN_PLACE.claim(invocation, version)) {
-            String risk = report.cached() == CacheCoverage.SMALL_FILES
-                    ? "editing a file of 1 MiB or more can make"
-                    : "editing it makes";
+            String risk = switch (report.cached()) {
+                case SMALL_FILES -> "editing a file of 1 MiB or more can make";
+                case FILLING -> "up to 256 MiB are still being cached, and editing an uncached file makes";
+                default -> "editing it makes";
+            };
             output.note("served from " + report.servedFrom() + "; " + risk
                     + " this version unavailable from here (--snapshot serves a copy)");
         }

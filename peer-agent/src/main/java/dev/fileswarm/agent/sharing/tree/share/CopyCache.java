@@ -1,22 +1,19 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.content.hash.ParallelTasks;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.sharing.tree.share.CachePlan.Piece;
 import java.io.File;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,8 +52,8 @@ final class CopyCache {
         }
     }
 
-    /** Stores the missing pieces that the budget allows and whose files are unchanged. An interrupt ends it early. */
-    CacheCoverage fill(OpenCopy copy) throws IOException {
+    /** Stores the missing pieces that the budget allows and whose files are unchanged. */
+    CacheCoverage fill(OpenCopy copy) throws IOException, InterruptedException {
         if (budget.isZero()) {
             clear();
             return CacheCoverage.NONE;
@@ -64,18 +61,25 @@ final class CopyCache {
         synchronized (filling) {
             try {
                 CachePlan plan = copy.cachePlan();
-                Set<String> stored = store(copy, makeRoom(plan));
-                return plan.coverage(piece -> stored.contains(piece.key()));
-            } catch (IOException e) {
+                Map<String, Piece> pieces = makeRoom(plan);
+                List<Piece> missing =
+                        pieces.values().stream().filter(piece -> !has(piece)).toList();
+                storeAll(copy, missing);
+                for (Piece piece : missing) {
+                    if (!has(piece)) pieces.remove(piece.key());
+                }
+                recordSize(pieces.values().stream().mapToLong(Piece::sizeBytes).sum());
+                return plan.coverage(piece -> pieces.containsKey(piece.key()));
+            } catch (IOException | InterruptedException e) {
                 recordSize(storedBytes());
                 throw e;
             }
         }
     }
 
-    /** Returns the distinct pieces that the budget allows, and deletes all others. */
-    private synchronized Collection<Piece> makeRoom(CachePlan plan) throws IOException {
-        if (isClosed) return List.of();
+    /** Returns the pieces that the budget allows by their keys, and deletes all others. */
+    private synchronized Map<String, Piece> makeRoom(CachePlan plan) throws IOException {
+        if (isClosed) throw new IOException("the copy is no longer served");
         if (!Files.isDirectory(folder)) {
             clear();
             Files.createDirectory(folder);
@@ -91,40 +95,28 @@ final class CopyCache {
         for (File file : files()) {
             if (!allowed.containsKey(file.getName())) Folders.deleteRecursively(file.toPath());
         }
-        return allowed.values();
+        return allowed;
     }
 
-    /** Returns the keys of the pieces that are stored afterwards. */
-    private Set<String> store(OpenCopy copy, Collection<Piece> pieces) throws IOException {
-        Set<String> stored = new HashSet<>();
-        long sizeBytes = 0;
-        try (Arena arena = Arena.ofConfined()) {
-            ByteBuffer buffer = arena.allocate(CachePlan.MAX_PIECE_BYTES).asByteBuffer();
-            for (Piece piece : pieces) {
-                if (!has(piece) && !tryStore(copy, piece, buffer)) continue;
-                stored.add(piece.key());
-                sizeBytes += piece.sizeBytes();
-            }
-        }
-        recordSize(sizeBytes);
-        return stored;
+    private void storeAll(OpenCopy copy, List<Piece> pieces) throws IOException, InterruptedException {
+        if (pieces.isEmpty()) return;
+
+        ParallelTasks.run("fill cache", pieces.iterator(), () -> {
+            ByteBuffer buffer = ByteBuffer.allocate(CachePlan.MAX_PIECE_BYTES);
+            return piece -> store(copy, piece, buffer.slice(0, piece.sizeBytes()));
+        });
     }
 
-    private boolean tryStore(OpenCopy copy, Piece piece, ByteBuffer buffer) throws IOException {
-        if (isClosed || Thread.currentThread().isInterrupted()) return false;
-
-        ByteBuffer blocks = buffer.slice(0, piece.sizeBytes());
-        boolean isTrusted = copy.read(blocks.slice(), piece.offset()).isEmpty() && !copy.hasMappedFiles();
-        if (!isTrusted && !copy.wrongBlocks(blocks, piece.offset()).isEmpty()) return false;
+    private void store(OpenCopy copy, Piece piece, ByteBuffer blocks) throws IOException {
+        if (isClosed || !copy.readForCache(blocks, piece.offset())) return;
 
         synchronized (this) {
-            if (isClosed) return false;
+            if (isClosed) return;
             Path path = fileOf(piece);
             if (Files.exists(path)) Folders.deleteRecursively(path);
             try (SteadyFile file = SteadyFile.openOrCreate(path)) {
                 file.write(blocks, 0);
             }
-            return true;
         }
     }
 

@@ -152,6 +152,23 @@ final class OpenCopy implements Closeable {
         return suspects;
     }
 
+    /**
+     * Reads whole blocks for the cache, and returns whether they are the tree's. Unlike {@link #read}, this checks each file only
+     * before reading it, which saves a system call. The cache notices a simultaneous write when it verifies the block.
+     */
+    boolean readForCache(ByteBuffer blocks, long bodyOffset) throws IOException {
+        try {
+            BodyRange.read(index, bodyOffset, blocks.slice(), (file, fileOffset, part) -> {
+                Path path = findUnchanged(file).orElseThrow(() -> new FileSystemException(file.path()));
+                SteadyFile.readOnce(path, part, fileOffset);
+            });
+            return true;
+        } catch (EOFException | FileSystemException e) {
+            read(blocks.slice(), bodyOffset); // a file that was touched or appended to still has the bytes
+            return wrongBlocks(blocks, bodyOffset).isEmpty();
+        }
+    }
+
     private boolean readUnchanged(TreeEntry.File file, long offset, ByteBuffer into) throws IOException {
         try {
             Path path = locate(file);

@@ -210,9 +210,9 @@ final class Push implements AutoCloseable {
         isServed = true;
     }
 
-    /** Fills the cache while the version already spreads. The push waits for it, because the next command may edit the folder. */
-    void cache() {
-        cached = trees.fillCache(folder, request.rehash());
+    /** Fills the cache while the version already spreads. */
+    void cache(ScanResult scan) {
+        if (!request.snapshot()) cached = trees.fillCache(folder, scan.summary().fileCount(), request.rehash());
     }
 
     void advise(PublishedVersion published) throws IOException {

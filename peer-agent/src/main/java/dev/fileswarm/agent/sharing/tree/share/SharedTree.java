@@ -290,8 +290,10 @@ final class SharedTree implements ContentSource {
             return cache.fill(lease.copy());
         } catch (IOException | UncheckedIOException e) {
             log.info("cannot fill the cache of {}: {}", copy.reference(), e.toString());
-            return CacheCoverage.NONE;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+        return CacheCoverage.NONE;
     }
 
     void clearCache() {

@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 public final class SharedTrees implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SharedTrees.class);
 
+    /** Reading more files a second time would make a push about a quarter slower. */
+    private static final int MAX_FILES_OF_AWAITED_FILL = 10_000;
+
     private final Path storeFolder;
 
     private final Library library;
@@ -123,18 +126,25 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     /**
-     * Fills the cache of a copy that has just been added. Folders that are gone give up theirs if space is short.
+     * Fills the cache of a copy that has just been added, and waits unless it has very many files: the next command may edit them.
+     * Folders that are gone give up theirs if space is short.
      *
      * @param afresh whether to distrust what earlier pushes have cached
      */
-    CacheCoverage fillCache(CopyFolder copyFolder, boolean afresh) {
+    CacheCoverage fillCache(CopyFolder copyFolder, long fileCount, boolean afresh) {
         for (SharedTree tree : served) {
             if (tree.copy().missingSinceMillis() != 0 && cacheBudget.isShort()) tree.clearCache();
         }
-        Optional<SharedTree> added =
-                served.stream().filter(tree -> tree.folder().equals(copyFolder)).findFirst();
-        if (afresh) added.ifPresent(SharedTree::clearCache);
-        return added.map(SharedTree::fillCache).orElse(CacheCoverage.NONE);
+        SharedTree added = served.stream()
+                .filter(tree -> tree.folder().equals(copyFolder))
+                .findFirst()
+                .orElse(null);
+        if (added == null) return CacheCoverage.NONE;
+        if (afresh) added.clearCache();
+        if (fileCount <= MAX_FILES_OF_AWAITED_FILL || cacheBudget.isZero()) return added.fillCache();
+
+        Thread.ofPlatform().name("fill cache").daemon().start(added::fillCache);
+        return CacheCoverage.FILLING;
     }
 
     PendingCopies pending() {

@@ -84,7 +84,7 @@ public final class TreePublisher {
                     published = push.publish(scan, history, artifacts.moves());
                     push.serve(scan, published);
                 }
-                push.cache();
+                push.cache(scan);
                 push.advise(published);
                 return push.report(scan, published, shrinkage);
             }
