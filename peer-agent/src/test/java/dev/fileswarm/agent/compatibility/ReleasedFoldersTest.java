@@ -106,6 +106,31 @@ class ReleasedFoldersTest {
     }
 
     @Test
+    void a_download_in_two_parts_is_updated_part_by_part() {
+        cluster.startAgent("uma");
+
+        for (String part : List.of("images", "text"))
+            cluster.run("xena", "get", "uma/book", "--include", part, "--give-up-after", "30");
+
+        assertThat(folder.resolve("xena/book/text").toFile().list()).containsExactlyInAnyOrder("chapter", "only-in-v2");
+        assertThat(folder.resolve("xena/book/images/list")).hasContent("images/list 2");
+    }
+
+    @Test
+    void pushed_folders_become_working_copies() throws IOException {
+        cluster.startAgent("uma");
+        Files.delete(folder.resolve("uma/book/title"));
+        cluster.run("uma", "withdraw", "uma/diary");
+
+        assertThat(cluster.commandLine("uma")
+                        .run("get", "uma/book", "--give-up-after", "30")
+                        .err())
+                .contains("kept your deletion of \"title\"");
+        assertThat(cluster.commandLine("uma").run("push", "private").err())
+                .contains("nothing was pushed", "private uma/diary");
+    }
+
+    @Test
     void an_unfinished_download_of_an_earlier_version_fetches_only_what_is_missing() {
         cluster.startAgent("vic");
 

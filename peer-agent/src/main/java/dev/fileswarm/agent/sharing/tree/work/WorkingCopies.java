@@ -54,6 +54,7 @@ public final class WorkingCopies {
     private final MoveListener listener;
     private final List<WorkingCopy> copies = new CopyOnWriteArrayList<>();
     private final AtomicLong lastSequence = new AtomicLong();
+    private volatile boolean ownsStore;
 
     public WorkingCopies(Path storeFolder, MoveListener listener) {
         this.folder = StoreFile.WORKING_COPIES.in(storeFolder);
@@ -63,21 +64,22 @@ public final class WorkingCopies {
     /** Reads a store that this process does not own, for {@link #list} and {@link #edits}. */
     public static WorkingCopies read(Path storeFolder) throws IOException {
         WorkingCopies stored = new WorkingCopies(storeFolder, (_, _, _) -> {});
-        stored.load(/* deletesLeftovers= */ false);
+        stored.load();
         return stored;
     }
 
     /** Reads the records of earlier runs. */
     public void restore() throws IOException {
-        load(/* deletesLeftovers= */ true);
+        ownsStore = true;
+        load();
     }
 
-    private void load(boolean deletesLeftovers) throws IOException {
+    private void load() throws IOException {
         if (!Files.isDirectory(folder)) return;
         try (DirectoryStream<Path> children = Files.newDirectoryStream(folder)) {
             for (Path child : children) {
                 if (!WorkingCopy.isLeftover(child)) WorkingCopy.load(child).ifPresent(copies::add);
-                else if (deletesLeftovers) Folders.deleteRecursively(child);
+                else if (ownsStore) Folders.deleteRecursively(child);
             }
         }
         copies.forEach(copy -> lastSequence.accumulateAndGet(copy.state().sequence(), Math::max));
@@ -99,6 +101,7 @@ public final class WorkingCopies {
                 .orElseThrow(() -> ErrorCode.FILE_NOT_FOUND.exception(
                         status.path() + " is no longer a copy of " + status.artifact(),
                         "list the shared folders again"));
+        if (ownsStore) copy.recover();
         try (Checkout checkout = copy.open()) {
             return checkout.edits();
         } catch (ScanException e) {
