@@ -16,30 +16,21 @@ import dev.fileswarm.agent.cli.command.rollout.RolloutId;
 import dev.fileswarm.agent.cli.command.rollout.RolloutOptions;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
-import dev.fileswarm.agent.cli.output.TreeRows;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.content.tree.scan.ListedEntry;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
-import dev.fileswarm.agent.content.tree.scan.ScanSummary;
-import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
-import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.sharing.tree.share.SnapshotAdvice;
 import dev.fileswarm.agent.sharing.tree.work.FolderScans;
-import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
-import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -47,12 +38,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -191,7 +179,7 @@ public final class PushCommand extends Command implements Resumable {
         Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
         boolean setsReaders = !readers.readers().isEmpty();
         keep.check(dryRun, output());
-        if (dryRun) return list(request, options);
+        if (dryRun) return new PushDryRun(invocation(), setsReaders).run(request, options);
         limits.requireSense();
         limits.requireNoAgent(agent());
         if (setsReaders) readers.apply(agent().start(limits), request.name(), output());
@@ -302,42 +290,5 @@ public final class PushCommand extends Command implements Resumable {
                 ErrorCode.BAD_REFERENCE,
                 cause.getMessage(),
                 Advice.of("give a name without a version number: ").command("push PATH [OWNER/]NAME[:TAG]"));
-    }
-
-    private ExitStatus list(PushRequest request, ScanOptions options)
-            throws IOException, AgentException, InterruptedException {
-        ScanSummary summary = TreeScanner.dryRun(Path.of(request.path()), options, this::print);
-        PushLines.printLeftOut(output(), summary);
-        String shrinkage = previewShrinkage(request, summary).orElse(null);
-        PushWarnings.report(request, summary, !readers.readers().isEmpty(), shrinkage, output()::warn);
-        output().done("would push " + request.name() + ": " + PushLines.totals(summary));
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("dryRun", true);
-        fields.put("name", PushTarget.parse(request.name()).name().value());
-        fields.putAll(PushLines.fields(summary));
-        output().result(fields);
-        return ExitStatus.OK;
-    }
-
-    /** Runs the agent's {@link ShrinkGuard} here, if the tracker can be asked: a dry run needs no tracker. */
-    private Optional<String> previewShrinkage(PushRequest request, ScanSummary summary)
-            throws IOException, AgentException {
-        Optional<PeerName> self = member().name();
-        if (self.isEmpty()) return Optional.empty();
-        SignedVersion current;
-        try {
-            current = member().read(tracker -> new ShrinkGuard(tracker.artifacts(), self.get()).current(request));
-        } catch (TrackerException | CommandFailure e) {
-            output().note("not compared with the tag's current version: " + e.getMessage());
-            return Optional.empty();
-        }
-        return Optional.ofNullable(ShrinkGuard.check(request, summary, current));
-    }
-
-    private void print(ListedEntry entry) {
-        Long sizeBytes = entry.kind() == FileStatus.Kind.FILE ? entry.sizeBytes() : null;
-        String suffix = entry.kind() == FileStatus.Kind.FOLDER ? "/" : "";
-        TreeRows.print(
-                output(), entry.kind().name().toLowerCase(Locale.ROOT), entry.path(), sizeBytes, suffix, Map.of());
     }
 }

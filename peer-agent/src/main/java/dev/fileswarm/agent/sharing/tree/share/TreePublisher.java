@@ -113,13 +113,9 @@ public final class TreePublisher {
                     Push.previousScan(trees, source),
                     new HashingEvents(target.name().value(), listener));
             SignedVersion current = currentVersion(request);
-            List<String> warnings = new ArrayList<>();
-            PushWarnings.report(
-                    request,
-                    scan.summary(),
-                    isPrivate,
-                    ShrinkGuard.check(request, scan.summary(), current),
-                    warnings::add);
+            List<String> warnings = new ArrayList<>(PushWarnings.ofFiles(scan.summary(), isPrivate));
+            Optional.ofNullable(ShrinkGuard.check(request, scan.summary(), current))
+                    .ifPresent(warnings::add);
             try (ScannedFolder scanned =
                     new ScannedFolder(source, artifacts.withOwner(target.reference()), scan, scratch.metadata())) {
                 PushReview history = reviewOf(scanned, request, signer);

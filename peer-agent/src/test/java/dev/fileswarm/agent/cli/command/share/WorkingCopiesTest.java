@@ -196,6 +196,31 @@ class WorkingCopiesTest {
     }
 
     @Test
+    void a_dry_run_finds_what_the_push_would_drop() throws IOException {
+        benPushesPlan();
+
+        assertThat(ok(push(anna, annas, "--dry-run"))).contains("warning", "\"plan\"");
+        assertThat(failed(push(anna, annas, "--dry-run", "--if-current"))).contains("\"plan\"");
+        assertThat(latest()).isEqualTo(2);
+    }
+
+    @Test
+    void a_damaged_record_costs_no_file_and_force_replaces_it() throws IOException {
+        Files.writeString(bens.resolve("notes"), "by ben");
+        try (Stream<Path> files = Files.walk(ben.home().resolve("store/working-copies"))) {
+            for (Path index : files.filter(file -> file.endsWith("index")).toList()) Files.delete(index);
+        }
+
+        assertThat(failed(get(ben, bens))).contains("\"notes\"");
+        assertThat(bens.resolve("notes")).hasContent("by ben");
+
+        ok(get(ben, bens, "--force"));
+        benPushesPlan();
+        Files.delete(bens.resolve("notes"));
+        assertThat(ok(get(ben, bens))).contains("kept your deletion");
+    }
+
+    @Test
     void a_change_that_was_merged_by_hand_is_not_dropped() throws IOException {
         benPushesPlan();
         Files.writeString(annas.resolve("plan"), "by ben");
