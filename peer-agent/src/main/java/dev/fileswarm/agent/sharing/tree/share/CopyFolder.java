@@ -101,6 +101,12 @@ record CopyFolder(Path path) {
         return Files.getLastModifiedTime(recordFile());
     }
 
+    /** The tree with which release 0.6.0 or earlier last began to overwrite this copy. A finished update deleted this folder. */
+    Optional<String> begunUpdate() throws IOException {
+        Path file = path.resolve("begun-updates");
+        return Files.exists(file) ? Files.readAllLines(file).reversed().stream().findFirst() : Optional.empty();
+    }
+
     /** Whether the working copy at the copy's path has taken this copy into account, or needs not. */
     boolean isAccountedFor() {
         return Files.exists(accountedFile());

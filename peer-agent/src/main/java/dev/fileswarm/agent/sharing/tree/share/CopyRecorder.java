@@ -53,7 +53,7 @@ record CopyRecorder(WorkingCopies workingCopies) {
                 workingCopies.wasUsedAfter(Path.of(copy.path()), copy.artifact(), push.since()) ? null : copy.push());
     }
 
-    void catchUp(List<SharedTree> served) {
+    void catchUp(List<SharedTree> served, Path indexCache) {
         List<SharedTree> missed = served.stream()
                 .filter(tree -> !tree.folder().isAccountedFor())
                 .sorted(Comparator.comparing((SharedTree tree) ->
@@ -67,10 +67,24 @@ record CopyRecorder(WorkingCopies workingCopies) {
         for (SharedTree tree : missed) {
             try {
                 record(tree.copy(), tree.folder(), needless.contains(tree) ? null : eventOf(tree));
+                if (!needless.contains(tree)) carryOverUpdate(tree, indexCache);
             } catch (IOException e) {
                 log.warn("{} does not become a working copy: {}", tree.copy().path(), e.toString());
             }
         }
+    }
+
+    /** An earlier release did not store the version's number, so the copy's own stands in for it until the next download. */
+    private void carryOverUpdate(SharedTree tree, Path indexCache) throws IOException {
+        TreeCopy copy = tree.copy();
+        String next = tree.folder().begunUpdate().orElse(null);
+        if (next == null) return;
+        Path index = indexCache.resolve(next + copy.scope().suffix());
+        KnownVersion version =
+                new KnownVersion(copy.version(), next, null, 0, 0, copy.scope().isPrivate());
+        if (Files.isRegularFile(index))
+            workingCopies.recordInterruption(
+                    tree.root(), copy.artifact(), new Part(version, copy.include(), copy.exclude()), index);
     }
 
     private boolean isOvertaken(SharedTree tree) {

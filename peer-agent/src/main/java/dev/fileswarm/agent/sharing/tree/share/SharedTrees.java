@@ -68,7 +68,7 @@ public final class SharedTrees implements AutoCloseable {
             if (isSuperseded(tree)) remove(tree);
         }
         workingCopies.restore();
-        recorder.catchUp(served);
+        recorder.catchUp(served, StoreFile.INDEXES.in(storeFolder));
     }
 
     public WorkingCopies workingCopies() {

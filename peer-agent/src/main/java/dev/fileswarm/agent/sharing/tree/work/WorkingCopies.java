@@ -176,6 +176,14 @@ public final class WorkingCopies {
         }
     }
 
+    /** Records that an update to a part was cut short. */
+    public void recordInterruption(Path path, String artifact, Part part, Path index) throws IOException {
+        Optional<WorkingCopy> copy = recordedAt(path, artifact);
+        if (copy.isEmpty()) return;
+        copy.get().beginUpdate(part, index);
+        copy.get().endUpdate();
+    }
+
     /** Whether the folder was pushed or updated after this time. */
     public boolean wasUsedAfter(Path path, String artifact, Instant time) {
         return recordedAt(path, artifact)
