@@ -68,6 +68,20 @@ class FolderCommandsTest {
     }
 
     @Test
+    void list_marks_a_private_version_except_in_a_pipe() {
+        AgentHomes.succeed(anna, "push", source.toString(), name + "-open");
+        AgentHomes.succeed(anna, "push", source.toString(), name, "--readers", "ben");
+
+        assertThat(person(anna, "").run("list").out())
+                .contains(name + ":v1 (private)")
+                .doesNotContain("-open:v1 (private)");
+        assertThat(anna.run("list", "--artifacts").out()).contains(name + ":v1").doesNotContain("(private)");
+        assertThat(anna.run("list", "--artifacts", "--json").out())
+                .containsPattern(name + ":v1.*\"private\":true")
+                .containsPattern("-open:v1.*\"private\":false");
+    }
+
+    @Test
     void push_prints_the_command_that_fetches_an_identical_folder() throws IOException {
         var pushed = anna.run("push", source.toString());
         var got = ben.run("get", "anna/" + name, "--into", into.toString());

@@ -51,7 +51,11 @@ final class ArtifactRows {
         }
         Table table = new Table(output, "artifact", "ARTIFACT", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE")
                 .optional("FILES", "PUSHED");
-        found.stream().filter(filter).forEach(version -> add(table, version, Map.of(), version.reference()));
+        found.stream().filter(filter).forEach(version -> {
+            boolean isPrivate = version.scope().isPrivate();
+            String mark = isPrivate && output.isForPerson() ? " (private)" : "";
+            add(table, version, Map.of("private", isPrivate), version.reference() + mark);
+        });
         if (table.size() == 0 && !isRequested) return false;
         table.print("no artifacts");
         if (found.size() == limit) output.note("more artifacts may exist; raise --limit to see them");
