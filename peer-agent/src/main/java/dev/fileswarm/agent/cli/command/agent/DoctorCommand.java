@@ -43,7 +43,13 @@ public final class DoctorCommand extends Command {
             return "the setup is fine, but a subscription needs attention";
         if (findings.stream().anyMatch(DoctorCommand::isAboutKeys))
             return "the setup is fine, but a changed key needs attention";
+        if (findings.stream().anyMatch(DoctorCommand::isAboutTags))
+            return "the setup is fine, but a tag needs attention";
         return output().wording("No problems found", "all is well");
+    }
+
+    private static boolean isAboutTags(Finding finding) {
+        return finding.about().equals(UnservedTags.ABOUT);
     }
 
     private static boolean isAboutKeys(Finding finding) {
@@ -55,7 +61,7 @@ public final class DoctorCommand extends Command {
     }
 
     private void show(Finding finding) {
-        String passed = isAboutSubscription(finding) || isAboutKeys(finding) ? "note" : "ok";
+        String passed = isAboutSubscription(finding) || isAboutKeys(finding) || isAboutTags(finding) ? "note" : "ok";
         if (finding.why() != null) passed = output().wording("note", passed);
         String verdict = finding.isFine() ? passed : output().wording("FAIL", "WRONG");
         String text = output().wording(finding.summary(), finding.found());

@@ -75,6 +75,7 @@ final class Examination {
         if (isSignedIn && tracker[0] != null && findings.getFirst().isFine()) {
             checkKeys(tracker[0]);
             checkQuotas();
+            checkTags();
         }
         SubscriptionHealth subscriptions = SubscriptionHealth.of(invocation.agent());
         List<Finding> unserved = new ArrayList<>();
@@ -132,6 +133,14 @@ final class Examination {
             findings.addAll(new KeyChanges(invocation).findings(tracker.trackerId()));
         } catch (IOException | CommandFailure e) {
             findings.add(Finding.of(KeyChanges.ABOUT, Failures.of(e, invocation.surroundings(), invocation.options())));
+        }
+    }
+
+    private void checkTags() {
+        try {
+            findings.addAll(UnservedTags.findings(invocation));
+        } catch (IOException | CommandFailure e) {
+            // The tracker has its own check, and an earlier one has no artifacts.
         }
     }
 
