@@ -17,6 +17,7 @@ import dev.fileswarm.agent.sharing.download.job.JobManager;
 import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.sharing.download.targets.HolderFinder;
 import dev.fileswarm.agent.sharing.download.targets.JobTargets;
+import dev.fileswarm.agent.sharing.download.targets.LostVersions;
 import dev.fileswarm.agent.sharing.download.targets.Meetings;
 import dev.fileswarm.agent.sharing.download.targets.StreamDownloads;
 import dev.fileswarm.agent.sharing.download.targets.Transfers;
@@ -93,14 +94,15 @@ record DownloadServices(
                 new TreeEstimates(indexes, held),
                 network.duplicate(),
                 network.connectivity());
-        StreamDownloads streams =
-                new StreamDownloads(transfers, indexes, StoreFile.STREAMS.in(settings.file(HomeFile.STORE)));
+        LostVersions lostVersions = new LostVersions(network.tracker(), artifacts.lookup());
+        StreamDownloads streams = new StreamDownloads(
+                transfers, indexes, lostVersions, StoreFile.STREAMS.in(settings.file(HomeFile.STORE)));
 
         JobTargets targets =
                 new JobTargets(unfinished, transfers, indexes, seeder, held, new DiskReserve(settings.reservedSpace()));
         FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);
-        JobManager jobs = opened.add(
-                new JobManager(storage.catalogue(), targets, formerFiles, line, storage.shares()::seeded, log::say));
+        JobManager jobs = opened.add(new JobManager(
+                storage.catalogue(), targets, formerFiles, lostVersions, line, storage.shares()::seeded, log::say));
 
         Buckets buckets = opened.add(new Buckets(
                 settings.buckets(), settings.file(HomeFile.STORE), storage.library(), artifacts, settings.name()));

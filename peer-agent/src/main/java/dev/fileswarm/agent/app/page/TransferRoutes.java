@@ -38,10 +38,15 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
         }
     }
 
-    /** A version of an artifact: the files and folders at these paths, or all of it if there are none. */
-    record WantedTree(String reference, List<String> paths, String folder, boolean force) {
+    /**
+     * A version of an artifact: the files and folders at these paths, or all of it if there are none.
+     *
+     * @param tag the tag under which the page showed that version; null for none
+     */
+    record WantedTree(String reference, @Nullable String tag, List<String> paths, String folder, boolean force) {
         WantedTree {
             Objects.requireNonNull(reference);
+            if (tag != null) tag = new Reference.Tag(tag).name();
             paths = List.copyOf(paths);
             Objects.requireNonNull(folder);
         }
@@ -88,11 +93,13 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
 
     private DownloadStatus beginTree(WantedTree wanted) throws AgentException, IOException, InterruptedException {
         ArtifactVersion version = agent.trees().resolve(wanted.reference()).version();
+        Reference chosen = Reference.parse(wanted.reference());
+        if (wanted.tag() != null) chosen = chosen.withSelector(new Reference.Tag(wanted.tag()));
         List<String> include = wanted.paths().stream().map(TreeListing::pattern).toList();
         return begin(new FetchRequest.Tree(
                 version.body(),
                 TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false)
-                        .chosenBy(Reference.parse(wanted.reference()), /* released= */ false),
+                        .chosenBy(chosen, /* released= */ false),
                 target(version.name(), wanted.folder(), wanted.force()),
                 FetchOptions.DEFAULT));
     }

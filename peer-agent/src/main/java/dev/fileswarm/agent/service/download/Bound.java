@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service.download;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.name.PeerName;
@@ -18,6 +19,7 @@ import java.util.List;
  * @param percent of time, or of datagrams
  * @param seconds of silence, or of a round trip
  * @param why what lies behind it, for people; for {@code site-line}, the name of the site
+ * @param lost what the publisher did to the version, if that is why a source is missing
  */
 public record Bound(
         String bound,
@@ -28,7 +30,8 @@ public record Bound(
         Long limitBytesPerSecond,
         Double percent,
         Double seconds,
-        String why) {
+        String why,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String lost) {
     public static final String FINISHED = "finished";
     public static final String PARTIAL = "partial";
     public static final String PAUSED = "paused";
@@ -51,8 +54,22 @@ public record Bound(
     public static final String SITE_LINE = "site-line";
     public static final String GROWING = "growing";
 
+    public Bound(
+            String bound,
+            List<String> peers,
+            List<Integer> chunks,
+            Integer count,
+            Long bytesPerSecond,
+            Long limitBytesPerSecond,
+            Double percent,
+            Double seconds,
+            String why) {
+        this(bound, peers, chunks, count, bytesPerSecond, limitBytesPerSecond, percent, seconds, why, null);
+    }
+
     static Bound of(Finding finding) {
         return switch (finding) {
+            case Finding.Lost(Finding symptom, String cause) -> of(symptom).lostBecause(cause);
             case Finding.Finished _ -> plain(FINISHED);
             case Finding.Partial _ -> plain(PARTIAL);
             case Finding.Paused _ -> plain(PAUSED);
@@ -97,6 +114,11 @@ public record Bound(
             case Finding.Growing(long rate) ->
                 new Bound(GROWING, List.of(), List.of(), null, rate, null, null, null, null);
         };
+    }
+
+    private Bound lostBecause(String cause) {
+        return new Bound(
+                bound, peers, chunks, count, bytesPerSecond, limitBytesPerSecond, percent, seconds, why, cause);
     }
 
     private static Bound plain(String bound) {

@@ -112,6 +112,11 @@ public sealed interface FetchRequest {
                 : Optional.empty();
     }
 
+    /** How a tag has led to the version; empty for a file, or for a version that was asked for by its number. */
+    default Optional<TreeRequest.Choice> choice() {
+        return this instanceof Tree version ? Optional.ofNullable(version.tree().choice()) : Optional.empty();
+    }
+
     /** What an earlier run left of the download. */
     default LeftFile left() throws StoreException {
         return this instanceof Tree

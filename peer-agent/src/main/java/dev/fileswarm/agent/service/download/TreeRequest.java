@@ -121,6 +121,12 @@ public record TreeRequest(
                 reference.selector() instanceof Reference.Tag tag ? new Choice(tag.name(), released) : null);
     }
 
+    /** The same part of another version, chosen in the same way. */
+    public TreeRequest withVersion(ArtifactVersion other) {
+        TreeRequest next = of(other, include, exclude, outsideLinks);
+        return next.withHints(next.patch, next.base, choice);
+    }
+
     public TreeRequest withoutPatch() {
         return withHints(null, base, choice);
     }

@@ -85,6 +85,20 @@ public sealed interface AgentEvent {
             this(state, bytes, totalBytes, bytesPerSecond, secondsLeft, peers, waitingFor, waitingFor, null, null);
         }
 
+        public Progress waitingBecause(String cause) {
+            return new Progress(
+                    state,
+                    bytes,
+                    totalBytes,
+                    bytesPerSecond,
+                    secondsLeft,
+                    peers,
+                    cause + "; waiting",
+                    cause,
+                    files,
+                    totalFiles);
+        }
+
         public Progress withObstacle(String cause) {
             return new Progress(
                     state, bytes, totalBytes, bytesPerSecond, secondsLeft, peers, waitingFor, cause, files, totalFiles);

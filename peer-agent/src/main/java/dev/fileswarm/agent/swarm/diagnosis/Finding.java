@@ -40,6 +40,9 @@ public sealed interface Finding {
     /** Nobody who is linked holds these. @param first some of them @param count of all of them */
     record NoHolder(List<ChunkIndex> first, int count) implements Finding {}
 
+    /** A source is missing because of something that the version's publisher did. */
+    record Lost(Finding symptom, String cause) implements Finding {}
+
     /** All who were asked are silent. @param seconds the least of their silences */
     record Silent(List<PeerName> peers, double seconds) implements Finding {}
 

@@ -39,6 +39,34 @@ class PageDataTest {
     }
 
     @Test
+    void a_download_of_the_latest_version_follows_the_tag_once_that_version_is_lost() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        for (String text : List.of("first", "second")) {
+            Files.writeString(source.resolve("notes"), text);
+            agents.push(source, "docs");
+        }
+        Path into = Files.createDirectory(folder.resolve("into"));
+
+        try (OpenPage page = open("bob")) {
+            page.post(
+                    "downloads/tree",
+                    Map.of(
+                            "reference",
+                            "anna/docs:v1",
+                            "tag",
+                            "latest",
+                            "paths",
+                            List.of(),
+                            "folder",
+                            into.toString(),
+                            "force",
+                            false));
+
+            await().untilAsserted(() -> assertThat(into.resolve("docs/notes")).hasContent("second"));
+        }
+    }
+
+    @Test
     void a_tree_is_listed_and_fetched_in_part() throws Exception {
         Path source = Files.createDirectories(folder.resolve("source/data"));
         Files.writeString(source.resolve("a [1]*.txt"), "one");

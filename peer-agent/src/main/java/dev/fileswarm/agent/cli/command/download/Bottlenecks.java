@@ -28,12 +28,14 @@ final class Bottlenecks {
     /** The sentences, for stderr, of the bottlenecks whose piped text is hard to read, or does not say what to do. */
     static List<Advice> notesForPipe(WhyReport report) {
         return report.bounds().stream()
-                .filter(bound -> !PLAIN_IN_PIPE.contains(bound.bound()))
+                .filter(bound -> bound.lost() != null || !PLAIN_IN_PIPE.contains(bound.bound()))
                 .map(bound -> explain(bound, report))
                 .toList();
     }
 
     private static Advice explain(Bound bound, WhyReport report) {
+        if (bound.lost() != null)
+            return Advice.of(bound.lost() + "; ask its publisher to push again, or get another version");
         Advice resume =
                 Advice.ofCommand("resume " + ContentId.parse(report.content()).shortForm());
         return switch (bound.bound()) {

@@ -41,11 +41,14 @@ final class Job {
             @Nullable FetchReport report,
             @Nullable RunningDownload engine,
             @Nullable String queuedReason,
-            @Nullable StepProgress step) {}
+            @Nullable StepProgress step,
+            @Nullable String lossCause) {}
 
-    private final FetchRequest request;
+    /** Its target never changes. */
+    private volatile FetchRequest request;
+
     private final Origin origin;
-    private final @Nullable Job displaced;
+    private volatile @Nullable Job displaced;
     private final CountDownLatch workerExit;
 
     @GuardedBy("this")
@@ -65,6 +68,9 @@ final class Job {
 
     @GuardedBy("this")
     private @Nullable StepProgress step;
+
+    @GuardedBy("this")
+    private @Nullable String lossCause;
 
     private volatile boolean hasData;
 
@@ -128,7 +134,7 @@ final class Job {
     }
 
     synchronized Snapshot snapshot() {
-        return new Snapshot(request, state, problem, report, engine, queuedReason, step);
+        return new Snapshot(request, state, problem, report, engine, queuedReason, step, lossCause);
     }
 
     synchronized JobRecord toRecord() {
@@ -178,6 +184,27 @@ final class Job {
     synchronized void setQueued(@Nullable String reason) {
         queuedReason = reason;
         if (reason != null) engine = null;
+    }
+
+    /** Records what the publisher did to the version that the job waits for; null if nothing is known. */
+    synchronized void setLossCause(@Nullable String cause) {
+        lossCause = cause;
+    }
+
+    /** Changes the request. Data that the new one does not continue becomes that of a displaced job. */
+    synchronized void retarget(FetchRequest.Tree next) {
+        if (!request.sharesPartialData(next)) {
+            if (hasData) {
+                Job overtaken = new Job(request, origin, JobState.PAUSED, null, null);
+                overtaken.hasData = true;
+                displaced = overtaken;
+            }
+            hasData = false;
+            engine = null;
+            queuedReason = null;
+            lossCause = null;
+        }
+        request = next;
     }
 
     /** Records the local work that is under way; null for none. */

@@ -14,9 +14,9 @@ import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
-import dev.fileswarm.agent.sharing.download.targets.FetchReporter;
 import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.sharing.download.targets.JobTargets;
+import dev.fileswarm.agent.sharing.download.targets.LostVersions;
 import dev.fileswarm.agent.sharing.download.targets.Patience;
 import dev.fileswarm.agent.swarm.diagnosis.Line;
 import dev.fileswarm.agent.swarm.diagnosis.ProcessorLoad;
@@ -54,6 +54,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     private final JobTable table;
     private final JobTargets targets;
     private final FormerFiles formerFiles;
+    private final LostVersions lostVersions;
     private final JobRecovery recovery;
     private final DownLine line;
     private final ProcessorMeter processors = new ProcessorMeter();
@@ -70,12 +71,14 @@ public final class JobManager implements DownloadsService, AutoCloseable {
             Catalogue catalogue,
             JobTargets targets,
             FormerFiles formerFiles,
+            LostVersions lostVersions,
             DownLine line,
             Supplier<List<Share>> seededFiles,
             Consumer<String> notices) {
         this.table = new JobTable(new JobStore(catalogue));
         this.targets = targets;
         this.formerFiles = formerFiles;
+        this.lostVersions = lostVersions;
         this.recovery = new JobRecovery(table, targets::servePartialData);
         this.line = line;
         this.seededFiles = seededFiles;
@@ -139,9 +142,19 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         while (true) {
             JobTable.Claim claim = table.joinOrAdd(request);
             if (claim.isNew()) return worker(claim.job(), () -> {}).run(listener);
+            boolean hasJoinedEqual = claim.job().satisfies(request);
             Optional<FetchReport> report =
                     join(claim.job(), new Patience(request.options().idleTimeoutSeconds()), listener);
-            if (report.isPresent() && claim.job().satisfies(request)) return report.get();
+            if (report.isEmpty()) continue;
+            if (claim.job().satisfies(request)) return report.get();
+            if (hasJoinedEqual
+                    && request instanceof FetchRequest.Tree asked
+                    && claim.job().request() instanceof FetchRequest.Tree taken
+                    && asked.choice().isPresent()
+                    && asked.choice().equals(taken.choice())) {
+                listener.on(new AgentEvent.Note(JobReports.moved(asked, taken)));
+                return report.get();
+            }
         }
     }
 
@@ -166,7 +179,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
                 continue;
             }
             DownloadProgress progress = engine.progress();
-            listener.on(FetchReporter.event(progress));
+            listener.on(JobReports.progress(job.snapshot(), progress));
             if (idleTimeout.isOver(progress, System.nanoTime())) throw JobErrors.joinTimedOut(job.request(), progress);
         }
         Job.Snapshot ended = job.snapshot();
@@ -179,7 +192,10 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         Optional<Job> same = table.find(request.target())
                 .filter(job -> !job.isForeground() && job.satisfies(request))
                 .filter(job -> job.state() == JobState.RUNNING || job.state() == JobState.SUSPENDED);
-        if (same.isPresent()) return status(same.get());
+        if (same.isPresent()) {
+            table.pinUnlessChosenAs(same.get(), request);
+            return status(same.get());
+        }
 
         Admission admission = new Admission();
         Job job = startInBackground(request, admission);
@@ -228,7 +244,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     }
 
     private JobWorker worker(Job job, Runnable onEngineStart) {
-        return new JobWorker(job, targets, table, formerFiles, onEngineStart);
+        return new JobWorker(job, targets, table, formerFiles, lostVersions, notices, onEngineStart);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.download.job;
 
 import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.sharing.download.targets.FetchReporter;
 import dev.fileswarm.agent.swarm.diagnosis.Diagnosis;
@@ -8,6 +9,7 @@ import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.agent.swarm.diagnosis.Line;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements;
 import dev.fileswarm.agent.swarm.diagnosis.ProcessorLoad;
+import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.Comparator;
@@ -35,7 +37,7 @@ final class JobReports {
         if (step != null && step.bytesTotal() > 0)
             return idleStatus(job, bytesOnDisk, step.name() + ", " + step.percent() + "%");
         if (engine == null) return idleStatus(job, bytesOnDisk, job.queuedReason());
-        AgentEvent.Progress progress = FetchReporter.event(engine.progress());
+        AgentEvent.Progress progress = progress(job, engine.progress());
         boolean isFetchingIndex = !engine.content().equals(job.request().contentId());
         if (isFetchingIndex) return idleStatus(job, bytesOnDisk, progress.waitingFor());
         return new DownloadStatus(
@@ -52,6 +54,16 @@ final class JobReports {
                 job.problem(),
                 job.report(),
                 job.request().subscribedVersion().orElse(null));
+    }
+
+    static AgentEvent.Progress progress(Job.Snapshot job, DownloadProgress ofEngine) {
+        AgentEvent.Progress progress = FetchReporter.event(ofEngine);
+        return job.lossCause() == null ? progress : progress.waitingBecause(job.lossCause());
+    }
+
+    static String moved(FetchRequest.Tree lost, FetchRequest.Tree successor) {
+        return lost.tree().reference() + " is no longer available, and its tag has moved; downloading "
+                + successor.tree().reference() + " instead";
     }
 
     /** The status of a job whose target no engine is filling. */
@@ -87,7 +99,17 @@ final class JobReports {
         }
         RunningDownload engine = job.engine();
         Optional<Measurements> measurements = engine == null ? Optional.empty() : engine.measure();
-        return measurements.isPresent() ? Diagnosis.of(measurements.get(), total, load) : List.of(idleFinding(job));
+        if (measurements.isEmpty()) return List.of(idleFinding(job));
+        return Diagnosis.of(measurements.get(), total, load).stream()
+                .map(finding -> explained(finding, job.lossCause()))
+                .toList();
+    }
+
+    private static Finding explained(Finding finding, @Nullable String lossCause) {
+        boolean lacksSource = finding instanceof Finding.NoSource
+                || finding instanceof Finding.NoHolder
+                || finding instanceof Finding.NoManifest;
+        return lacksSource && lossCause != null ? new Finding.Lost(finding, lossCause) : finding;
     }
 
     /** The finding for a job that has no engine to measure. */

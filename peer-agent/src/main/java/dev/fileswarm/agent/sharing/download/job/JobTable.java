@@ -2,7 +2,9 @@ package dev.fileswarm.agent.sharing.download.job;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,6 +142,21 @@ final class JobTable {
         JobRecord started = job.toRecord();
         if (started.state() != JobState.RUNNING && started.state() != JobState.SUSPENDED) return;
         store.save(mode == Mode.SHORT_LIVED ? started.withState(JobState.PAUSED) : started);
+    }
+
+    /** Gives a running job another version of its artifact. A foreground job is stored once its target has accepted that. */
+    synchronized void retarget(Job job, FetchRequest.Tree next) {
+        job.retarget(next);
+        boolean isActive = job.state() == JobState.RUNNING || job.state() == JobState.SUSPENDED;
+        if (isActive && !job.isForeground()) saveIfListed(job);
+    }
+
+    /** A job that serves a second request keeps its version, unless both follow the same tag in the same way. */
+    synchronized void pinUnlessChosenAs(Job job, FetchRequest other) {
+        if (job.request() instanceof FetchRequest.Tree own && !own.choice().equals(other.choice())) {
+            TreeRequest pinned = own.tree().chosenBy(Reference.parse(own.tree().reference()), /* released= */ false);
+            retarget(job, new FetchRequest.Tree(own.content(), pinned, own.destination(), own.options()));
+        }
     }
 
     synchronized void setHasData(Job job, boolean hasData) {

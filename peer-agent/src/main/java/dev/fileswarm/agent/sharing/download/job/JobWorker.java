@@ -13,10 +13,13 @@ import dev.fileswarm.agent.sharing.download.targets.JobControl;
 import dev.fileswarm.agent.sharing.download.targets.JobResult;
 import dev.fileswarm.agent.sharing.download.targets.JobTarget;
 import dev.fileswarm.agent.sharing.download.targets.JobTargets;
+import dev.fileswarm.agent.sharing.download.targets.LossWatch;
+import dev.fileswarm.agent.sharing.download.targets.LostVersions;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +30,24 @@ final class JobWorker implements JobControl {
     private final JobTargets targets;
     private final JobTable table;
     private final FormerFiles formerFiles;
+    private final LostVersions lostVersions;
+    private final Consumer<String> notices;
     private final Runnable onEngineStart;
 
-    JobWorker(Job job, JobTargets targets, JobTable table, FormerFiles formerFiles, Runnable onEngineStart) {
+    JobWorker(
+            Job job,
+            JobTargets targets,
+            JobTable table,
+            FormerFiles formerFiles,
+            LostVersions lostVersions,
+            Consumer<String> notices,
+            Runnable onEngineStart) {
         this.job = job;
         this.targets = targets;
         this.table = table;
         this.formerFiles = formerFiles;
+        this.lostVersions = lostVersions;
+        this.notices = notices;
         this.onEngineStart = onEngineStart;
     }
 
@@ -63,7 +77,7 @@ final class JobWorker implements JobControl {
     private JobResult download(AgentListener listener) throws AgentException, IOException, InterruptedException {
         try {
             if (!job.isForeground()) recordDisplaced();
-            JobResult result = target().download(this, listener);
+            JobResult result = downloadFollowingTag(listener);
             if (result.isFinished()) formerFiles.delete(job.request(), listener);
             return result;
         } catch (StoreException e) {
@@ -71,6 +85,30 @@ final class JobWorker implements JobControl {
         } catch (CancellationException e) {
             throw (InterruptedException) new InterruptedException("cancelled").initCause(e);
         }
+    }
+
+    /** A subscription follows its tag by itself. */
+    private JobResult downloadFollowingTag(AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        while (job.request() instanceof FetchRequest.Tree request
+                && request.subscribedVersion().isEmpty()) {
+            try {
+                return target().download(this, new LossWatch(lostVersions, request, this, listener));
+            } catch (LossWatch.OvertakenException e) {
+                requireWanted();
+                if (mayMoveTo(e.successor())) move(request, e.successor(), listener);
+            }
+        }
+        return target().download(this, listener);
+    }
+
+    private void move(FetchRequest.Tree lost, FetchRequest.Tree successor, AgentListener listener) {
+        if (targets.unfinished().receivedBytes(lost) > 0) job.setHasData(true);
+        if (job.hasData()) formerFiles.addOvertaken(lost, successor);
+        table.retarget(job, successor);
+        String note = JobReports.moved(lost, successor);
+        listener.on(new AgentEvent.Note(note));
+        if (!job.isForeground()) notices.accept(note);
     }
 
     private JobTarget target() throws StoreException {
@@ -123,6 +161,16 @@ final class JobWorker implements JobControl {
     @Override
     public void queued(@Nullable String reason) {
         job.setQueued(reason);
+    }
+
+    @Override
+    public void lost(@Nullable String cause) {
+        job.setLossCause(cause);
+    }
+
+    @Override
+    public boolean mayMoveTo(FetchRequest.Tree successor) {
+        return job.state() == JobState.RUNNING && job.request().choice().equals(successor.choice());
     }
 
     @Override

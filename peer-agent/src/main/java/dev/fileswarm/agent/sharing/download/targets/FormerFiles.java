@@ -46,6 +46,14 @@ public final class FormerFiles {
         catalogue.value(key(next), String.join(" ", contents));
     }
 
+    /** As {@link #add}, and deletes the oldest data, since each version copies from the one before it. */
+    public void addOvertaken(FetchRequest former, FetchRequest next) {
+        add(former, next);
+        List<String> entries = new ArrayList<>(contents(next));
+        while (entries.size() > MAX_OVERTAKEN) delete(entries.removeFirst(), next, _ -> {});
+        catalogue.value(key(next), String.join(" ", entries));
+    }
+
     /**
      * The paths of the data that a download can reuse, newest first.
      *
@@ -100,6 +108,7 @@ public final class FormerFiles {
     private List<String> contents(FetchRequest next) {
         return catalogue
                 .value(key(next))
+                .filter(contents -> !contents.isEmpty())
                 .map(contents -> List.of(contents.split(" ")))
                 .orElse(List.of());
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,14 @@ public interface JobControl {
 
     /** Says why the job waits for another download of its content; null when it no longer does. */
     default void queued(@Nullable String reason) {}
+
+    /** Says what the publisher did to the version that the job waits for; null if nothing is known. */
+    default void lost(@Nullable String cause) {}
+
+    /** Whether the job may give up its version for the one that its tag means now. */
+    default boolean mayMoveTo(FetchRequest.Tree successor) {
+        return false;
+    }
 
     /** Puts an engine under the control of the job. */
     default void engineStarted(RunningDownload engine) {}

@@ -32,12 +32,14 @@ public final class StreamDownloads {
 
     private final Transfers transfers;
     private final TreeIndexes indexes;
+    private final LostVersions lostVersions;
     private final Path buffers;
     private final AtomicInteger running = new AtomicInteger();
 
     /** @param folder holds chunks until they have been written out; deleted now */
-    public StreamDownloads(Transfers transfers, TreeIndexes indexes, Path folder) {
+    public StreamDownloads(Transfers transfers, TreeIndexes indexes, LostVersions lostVersions, Path folder) {
         this.transfers = transfers;
+        this.lostVersions = lostVersions;
         this.indexes = indexes;
         this.buffers = folder;
         try {
@@ -60,7 +62,8 @@ public final class StreamDownloads {
             throws AgentException, IOException, InterruptedException {
         running.incrementAndGet();
         try {
-            if (request instanceof FetchRequest.Tree tree) return streamTree(tree, out, listener);
+            if (request instanceof FetchRequest.Tree tree)
+                return streamTree(tree, out, new LossWatch(lostVersions, tree, JobControl.NONE, listener));
             ChunkSet wanted = Plans.wanted(request);
             return streamChunks(request, wanted, out, listener, null);
         } finally {

@@ -117,7 +117,7 @@ public final class Transfers {
                 MetadataPhase.of(state, part.content(), listener));
     }
 
-    /** If the caller is interrupted, this cancels the engine and waits until it has stopped writing. */
+    /** If the caller is interrupted or its listener throws, this cancels the engine and waits until it has stopped writing. */
     private DownloadSummary awaitEnd(RunningDownload engine, ContentId content, FetchReporter reporter)
             throws InterruptedException {
         Consumer<RemotePeer> onPeer = peer -> {
@@ -126,7 +126,7 @@ public final class Transfers {
         meetings.begin(content, onPeer);
         try {
             return reporter.relayUntilEnd(engine);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException | RuntimeException e) {
             engine.cancel();
             engine.await();
             throw e;

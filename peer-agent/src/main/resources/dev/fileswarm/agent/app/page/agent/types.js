@@ -44,7 +44,7 @@
 
 /**
  * @typedef {{bound: string, peers: string[], count: number, bytesPerSecond: number, limitBytesPerSecond: number,
- *   percent: number, seconds: number, why: ?string}} Bound
+ *   percent: number, seconds: number, why: ?string, lost?: string}} Bound
  * @typedef {{chunks: number, held: number, cells: number[]}} Pieces
  * @typedef {{pieces: Pieces, sources: Source[], reusedBytes: number, bounds: Bound[], isTargetTaken: boolean}} Details
  */

@@ -45,7 +45,8 @@ export function ArtifactView({ owner, name }) {
   }
 
   const tab = params.get('tab') ?? '';
-  const item = { name, reference: `${artifact}:v${version.number}`, paths: [] };
+  const isLatest = tags.some((tag) => tag.name === 'latest' && tag.version === version.number);
+  const item = { name, reference: `${artifact}:v${version.number}`, tag: isLatest ? 'latest' : undefined, paths: [] };
   const tabs = [
     { label: 'Files', href: linkTo(version), current: tab === '' },
     { label: 'Changes', href: linkTo(version, { tab: 'changes' }), current: tab === 'changes' },

@@ -183,7 +183,7 @@ function totalsOf(rows) {
  * @returns {Wanted}
  */
 function wantedOf({ key, name, content, version }) {
-  return version ? { name, reference: `${key}:v${version.number}`, paths: [] } : { name, content };
+  return version ? { name, reference: `${key}:v${version.number}`, tag: 'latest', paths: [] } : { name, content };
 }
 
 /** @param {Row} row */

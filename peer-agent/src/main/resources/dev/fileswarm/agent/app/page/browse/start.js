@@ -10,7 +10,7 @@ import { Refusal, post } from '/page/agent/api.js';
 /**
  * An offered file, or an artifact's version with the paths to fetch (all of it if there are none).
  *
- * @typedef {{name: string, content: string} | {name: string, reference: string, paths: string[]}} Wanted
+ * @typedef {{name: string, content: string} | {name: string, reference: string, tag?: string, paths: string[]}} Wanted
  */
 
 // Each download has its own connections and open files.
@@ -48,7 +48,7 @@ async function start(item, folder) {
   /** @param {boolean} force */
   const begin = (force) =>
     'reference' in item
-      ? post('downloads/tree', { reference: item.reference, paths: item.paths, folder, force })
+      ? post('downloads/tree', { reference: item.reference, tag: item.tag, paths: item.paths, folder, force })
       : post('downloads', { content: item.content, name: item.name, folder, force });
   try {
     await begin(false);

@@ -36,6 +36,11 @@ const EXPLANATIONS = {
     text: `${why ? sentence(why) : ''} The download continues when one comes online.`,
     remedy: 'people',
   }),
+  lost: ({ lost }) => ({
+    tone: 'warning',
+    title: 'This version is no longer available',
+    text: `${lost}. Ask its publisher to push again, or download another version.`,
+  }),
   'no-holder': (bound) => ({
     tone: 'warning',
     title: `No connected machine has ${count(bound.count, 'missing chunk')}`,
@@ -113,7 +118,7 @@ export function Bottlenecks({ download, details }) {
   return details.bounds
     .filter((bound) => bound.bound in EXPLANATIONS)
     .map((bound) => {
-      const { tone, title, text, remedy } = EXPLANATIONS[bound.bound](bound);
+      const { tone, title, text, remedy } = EXPLANATIONS[bound.lost ? 'lost' : bound.bound](bound);
       const actions = remedy && html`<div class="row">${remedies[remedy]}</div>`;
       return html`<${Notice} key=${bound.bound} tone=${tone} title=${title} actions=${actions}><span class="wrap">${text}</span><//>`;
     });
