@@ -139,9 +139,11 @@ class TeamWorkTest {
             model.edited(before, disk());
         }
 
-        private void move() throws IOException {
+        /** Others can download from a moved folder once its owner has used it. */
+        private void move() throws Exception {
             log("moves the folder");
             folder = Files.move(folder, root.resolve(name + "-" + history.size()));
+            if (publisher == this) get("", false);
         }
 
         void get(String part, boolean force) throws Exception {
@@ -175,9 +177,7 @@ class TeamWorkTest {
                             .count());
         }
 
-        /** A publisher's folder that was moved is served again once its agent has seen it. */
         private FetchRequest.Tree download(String part, boolean force) throws Exception {
-            if (publisher != this) publisher.trees().foldersAt(publisher.folder.toString());
             agents.awaitHolder(publisher.name, latest);
             return TreeAgents.request(
                     trees().resolve(ARTIFACT).version(), folder, force, part.isEmpty() ? List.of() : List.of(part));

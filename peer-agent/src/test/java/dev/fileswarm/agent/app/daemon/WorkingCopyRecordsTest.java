@@ -10,6 +10,8 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +61,21 @@ class WorkingCopyRecordsTest extends SubscriberFixture {
         agents.agent("ben").fetch(TreeAgents.request(push("three"), into), NOBODY);
 
         assertThat(TestTree.describe(into)).isEqualTo(TestTree.describe(source));
+    }
+
+    @Test
+    void a_renamed_folder_is_served_again_only_when_it_is_used_for_its_artifact() throws Exception {
+        ArtifactVersion version = push("one");
+        Path renamed = Files.move(source, folder.resolve("renamed"));
+        Path store = agents.home("anna").resolve("store");
+
+        agents.push(renamed, "other");
+        assertThat(StoredTrees.list(store))
+                .extracting(TreeCopy::path)
+                .containsExactlyInAnyOrder(source.toString(), renamed.toString());
+
+        agents.agent("anna").fetch(TreeAgents.request(version, renamed), NOBODY);
+        assertThat(StoredTrees.list(store)).extracting(TreeCopy::path).containsOnly(renamed.toString());
     }
 
     @Test

@@ -37,6 +37,7 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +87,11 @@ final class TreeTarget implements JobTarget {
         TreeDownload download = TreeDownload.of(request);
         requireAvailable();
         heldTrees.requireNoPrivateBase(request);
+        // A folder that was moved here may be the only source of the index.
+        if (request.subscribedVersion().isEmpty() && Files.exists(request.target()))
+            heldTrees
+                    .workingCopies()
+                    .followMove(request.target().toRealPath(), download.tree().artifact());
         Optional<LeasedCopy> base = heldTrees.deltaBaseFor(request);
         try (IndexCache.Lease lease = indexes.open(
                         download, base.map(LeasedCopy::indexAsBase), job, listener, metadataWireBytes::addAndGet);

@@ -93,8 +93,7 @@ final class Push implements AutoCloseable {
     }
 
     /** The hashes of the newest whole copy at a path, which spare reading the unchanged files. */
-    static @Nullable TreeMetadata previousScan(SharedTrees trees, Path source) throws IOException {
-        trees.workingCopies().listAt(source); // the copies of a renamed folder follow it
+    static @Nullable TreeMetadata previousScan(SharedTrees trees, Path source) {
         return trees.at(source, copy -> copy.path().equals(source.toString()) && copy.heldChunks() == null).stream()
                 .max(Comparator.comparingLong(tree -> tree.copy().version()))
                 .map(tree -> tree.folder().metadata())

@@ -67,7 +67,7 @@ public final class TreePublisher {
         PushTarget target = parseTarget(request.name()).withStrategy(request.strategy());
         ScanOptions listing =
                 FolderScans.options(request.exclude(), request.links()).withRehash(request.rehash());
-        Path source = resolveSource(request);
+        Path source = resolveSource(request, target);
         PeerName signer = artifacts.moves().requireWritable(target);
         Optional<String> salt = artifacts.readers().saltForPush(target.reference());
         try (Push push = new Push(trees, patchBases, request, target, source, salt, listener)) {
@@ -100,7 +100,7 @@ public final class TreePublisher {
     public PushPreview preview(PushRequest request, boolean addsReaders, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         PushTarget target = parseTarget(request.name());
-        Path source = resolveSource(request);
+        Path source = resolveSource(request, target);
         PeerName signer = artifacts.moves().requireWritable(target);
         boolean isPrivate = addsReaders
                 || artifacts.readers().saltForPush(target.reference()).isPresent();
@@ -145,13 +145,17 @@ public final class TreePublisher {
 
     /** A push ends the serving of the version that was pushed in place from the same path. */
     private long replacedHoldings(PushTarget target, Path source) {
-        String artifact = artifacts.withOwner(target.reference()).owner() + "/" + target.name();
+        String artifact = artifactOf(target);
         return trees.pushed().stream()
                 .filter(tree -> tree.copy().origin() == TreeCopy.Origin.PUSHED
                         && tree.copy().artifact().equalsIgnoreCase(artifact)
                         && tree.root().equals(source))
                 .mapToLong(tree -> tree.holds().size())
                 .sum();
+    }
+
+    private String artifactOf(PushTarget target) {
+        return artifacts.withOwner(target.reference()).owner() + "/" + target.name();
     }
 
     private static PushTarget parseTarget(String name) throws AgentException {
@@ -161,7 +165,7 @@ public final class TreePublisher {
                 Advice.of("give another name: ").command("push PATH NAME"));
     }
 
-    private static Path resolveSource(PushRequest request) throws AgentException, IOException {
+    private Path resolveSource(PushRequest request, PushTarget target) throws AgentException, IOException {
         Path path = Path.of(request.path());
         if (!Files.exists(path)) {
             throw ErrorCode.FILE_NOT_FOUND.exception("no such file or folder: " + path, "check the path");
@@ -172,6 +176,7 @@ public final class TreePublisher {
             throw ErrorCode.FILE_REFUSED.exception(
                     source + " belongs to Fileswarm itself and may hold keys", "name another file or folder");
         }
+        trees.workingCopies().followMove(source, artifactOf(target));
         return source;
     }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -40,7 +41,7 @@ public final class WorkingCopies {
     /** A missing folder may have been moved, or be on a disk that is not mounted. */
     private static final int MAX_MISSING = 64;
 
-    /** Hears that a folder was found at a new path. */
+    /** Hears that a folder is used for its artifact at a new path. Any other use must not make the agent serve it again. */
     public interface MoveListener {
         void moved(String artifact, Path from, Path to) throws IOException;
     }
@@ -55,6 +56,9 @@ public final class WorkingCopies {
     private final List<WorkingCopy> copies = new CopyOnWriteArrayList<>();
     private final AtomicLong lastSequence = new AtomicLong();
     private volatile boolean ownsStore;
+
+    /** The former paths of the moved folders that the listener has not heard of. */
+    private final Map<WorkingCopy, Path> formerPaths = new ConcurrentHashMap<>();
 
     public WorkingCopies(Path storeFolder, MoveListener listener) {
         this.folder = StoreFile.WORKING_COPIES.in(storeFolder);
@@ -93,6 +97,11 @@ public final class WorkingCopies {
     /** The same for one path, to which a folder may have been moved. */
     public List<FolderStatus> listAt(Path path) throws IOException {
         return at(path).stream().map(WorkingCopy::status).toList();
+    }
+
+    /** Finds out whether the artifact's folder was moved to this path. */
+    public void followMove(Path path, String artifact) throws IOException {
+        find(path, artifact);
     }
 
     /** Walks a folder, and returns its edits. */
@@ -245,7 +254,11 @@ public final class WorkingCopies {
                 if (copy.belongsTo(artifact) && copy.state().place().leadsTo(place)) move(copy, place);
             }
         }
-        return recordedAt(path, artifact);
+        Optional<WorkingCopy> found = recordedAt(path, artifact);
+        Path former = found.map(formerPaths::remove).orElse(null);
+        if (former != null && recordedAt(former, artifact).isEmpty())
+            listener.moved(found.orElseThrow().state().artifact(), former, path);
+        return found;
     }
 
     private Optional<WorkingCopy> recordedAt(Path path, String artifact) {
@@ -257,7 +270,7 @@ public final class WorkingCopies {
     private void move(WorkingCopy copy, Place to) throws IOException {
         boolean isCurrent = current().contains(copy);
         if (isCurrent && copy.state().place().equals(to)) return;
-        if (isCurrent) listener.moved(copy.state().artifact(), copy.path(), Path.of(to.path()));
+        if (isCurrent) formerPaths.putIfAbsent(copy, copy.path());
         boolean hasRival =
                 recordedAt(Path.of(to.path()), copy.state().artifact()).isPresent();
         copy.moveTo(to, hasRival ? nextSequence() : copy.state().sequence());
@@ -273,6 +286,7 @@ public final class WorkingCopies {
 
     private void delete(WorkingCopy copy) throws IOException {
         copies.remove(copy);
+        formerPaths.remove(copy);
         copy.delete();
     }
 
