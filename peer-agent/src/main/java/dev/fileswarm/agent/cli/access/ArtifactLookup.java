@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.PathReference;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactFinder;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -50,28 +50,15 @@ public final class ArtifactLookup {
             throw new CommandFailure(
                     ErrorCode.BAD_REFERENCE,
                     e.getMessage(),
-                    includeAdvice(text).orElse("write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7"));
+                    PathReference.tryParse(text).isPresent()
+                            ? "this command takes a whole artifact; only get, ls and verify take a path inside one"
+                            : "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
         }
     }
 
-    /** The advice for an argument that continues a reference with a path, such as {@code anna/model/config.json}. */
-    private static Optional<String> includeAdvice(String text) {
-        String[] parts = text.split("/", 3);
-        if (parts.length < 3 || parts[2].isEmpty()) return Optional.empty();
-        String pattern = "/" + parts[2];
-        return tryParse(parts[0] + "/" + parts[1])
-                .map(reference -> "to select a path inside an artifact, use " + ShellWord.of(reference.toString())
-                        + " --include " + ShellWord.of(pattern));
-    }
-
-    private static ContentResolver.Found findFile(String argument, FileLookup files) throws IOException {
-        try {
-            return files.find();
-        } catch (CommandFailure e) {
-            Optional<String> advice = includeAdvice(argument);
-            if (e.status() != ExitStatus.NOT_FOUND || advice.isEmpty()) throw e;
-            throw e.withAdvice(Advice.of(advice.get()));
-        }
+    /** Like {@link #parse}, for a command that also takes a path inside the artifact. */
+    public static PathReference parseWithPath(String text) {
+        return PathReference.tryParse(text).orElseGet(() -> PathReference.ofRoot(parse(text)));
     }
 
     /** Returns empty if the text is not a valid reference. */
@@ -86,7 +73,7 @@ public final class ArtifactLookup {
     /** {@code OWNER/NAME} is always an artifact. Any other argument is an offered file if there is one, and else an artifact. */
     public Meaning interpret(String argument, FileLookup files) throws IOException {
         Optional<Reference> reference = tryParse(argument);
-        if (reference.isEmpty()) return new Meaning.File(findFile(argument, files));
+        if (reference.isEmpty()) return new Meaning.File(files.find());
         if (reference.get().owner() != null) return new Meaning.Artifact(reference.get());
         ContentResolver.Found found;
         try {

@@ -73,7 +73,7 @@ public final class BodyCheck {
             ProvenFiles proven,
             HashProgress progress)
             throws IOException, InterruptedException {
-        if (index.isSingleFile()) return;
+        if (index.isSingleFile() && index.rootPath().isEmpty()) return;
         BodyCheck check = new BodyCheck(index, root, blockHashes, filter, proven, progress);
         ParallelTasks.<Batch>run("body-check", check::nextBatch, () -> {
             BatchHasher hasher = new BatchHasher();
@@ -135,7 +135,7 @@ public final class BodyCheck {
     }
 
     private void read(TreeEntry.File file, ByteBuffer into, long offset) throws IOException {
-        Path path = root.resolve(file.path());
+        Path path = BodyRange.locate(index, root, file);
         long end = offset + into.remaining();
         try (FileChannel channel = FileChannel.open(path, READING)) {
             while (into.hasRemaining()) {

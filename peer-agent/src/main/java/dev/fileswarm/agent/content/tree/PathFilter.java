@@ -46,11 +46,16 @@ public final class PathFilter {
         return new PathFilter(includes, excludes, omitted);
     }
 
+    /** The same selection, less the files outside a {@linkplain TreeIndex#at view}. */
+    public PathFilter within(TreeIndex view) {
+        return without(view.filesOutside());
+    }
+
     public boolean selectsAll() {
         return hasNoPatterns() && omittedFiles.isEmpty();
     }
 
-    private boolean hasNoPatterns() {
+    public boolean hasNoPatterns() {
         return includes.isEmpty() && excludes.isEmpty();
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the chunks of a body, written in order, into a POSIX (pax) tar stream of the selected entries. A file whose id is wrong
- * fails before its last byte is passed on, so a reader sees a truncated archive.
+ * fails before its last byte is passed on, so a reader sees a truncated archive. Of a view of one file, it passes on just the bytes.
  *
  * <p>Only {@link #finish} ends the archive and flushes it. The destination is never closed. Not thread-safe.
  */
@@ -36,6 +36,7 @@ public final class TarOutput extends OutputStream {
     private final Iterator<TreeEntry> entries;
     private final OutputStream buffered;
     private final TarArchiveOutputStream tar;
+    private final boolean isBare;
     private final StreamHasher hasher = new StreamHasher();
 
     /** A tree has no times, so its entries get the present, as files that are fetched into a folder do. */
@@ -64,7 +65,9 @@ public final class TarOutput extends OutputStream {
         this.topFolder = topFolder;
         this.entries = filter.entriesOf(index).iterator();
         this.buffered = new BufferedOutputStream(destination, BUFFER_BYTES);
-        this.tar = new TarArchiveOutputStream(buffered, StandardCharsets.UTF_8.name());
+        this.isBare = index.isSingleFile() && !index.rootPath().isEmpty();
+        this.tar = new TarArchiveOutputStream(
+                isBare ? OutputStream.nullOutputStream() : buffered, StandardCharsets.UTF_8.name());
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
         tar.setAddPaxHeadersForNonAsciiNames(true);
@@ -122,6 +125,7 @@ public final class TarOutput extends OutputStream {
             throw InvalidIndexException.wrongFileId(file);
         }
         tar.write(bytes, offset, count);
+        if (isBare) buffered.write(bytes, offset, count);
         if (endsFile) advanceToNextFile();
         return count;
     }

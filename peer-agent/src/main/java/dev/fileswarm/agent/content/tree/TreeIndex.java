@@ -7,9 +7,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -29,6 +29,9 @@ public final class TreeIndex implements AutoCloseable {
     private final IndexHeader header;
     private final IndexOutline outline;
 
+    /** Null unless this is a view. */
+    private final @Nullable Subtree subtree;
+
     private TreeIndex(PositionalFile file) throws IOException {
         TreeLimits.requireIndexSize(file.sizeBytes());
         byte[] headerBytes = new byte[IndexHeader.BYTES];
@@ -36,7 +39,15 @@ public final class TreeIndex implements AutoCloseable {
         this.file = file;
         this.header = IndexHeader.decode(headerBytes);
         this.outline = IndexOutline.of(file, header);
+        this.subtree = null;
         if (header.isSingleFile()) validateSingleFile();
+    }
+
+    private TreeIndex(TreeIndex whole, Subtree subtree) {
+        this.file = whole.file;
+        this.header = whole.header;
+        this.outline = whole.outline;
+        this.subtree = subtree;
     }
 
     /**
@@ -54,13 +65,43 @@ public final class TreeIndex implements AutoCloseable {
         }
     }
 
+    /**
+     * A view whose root is the folder or file at a path; empty if there is neither. It shares this index's open file.
+     *
+     * <p>Its <em>entries</em> are those below that root, with shortened paths. Its body, counts and <em>files</em> remain those of the
+     * whole tree, so select files with {@link PathFilter#within}.
+     */
+    public Optional<TreeIndex> at(String path) {
+        if (subtree != null) throw new IllegalStateException("this is a view already");
+        if (path.isEmpty()) return Optional.of(this);
+        return find(path)
+                .filter(root -> !(root instanceof TreeEntry.Link))
+                .map(root -> isSingleFile() ? this : new TreeIndex(this, new Subtree(root)));
+    }
+
+    /** The path of a view's root; empty for the whole tree. */
+    public String rootPath() {
+        return subtree == null ? "" : subtree.root().path();
+    }
+
+    /** The numbers of the files that are no entries of this view. */
+    BitSet filesOutside() {
+        BitSet outside = new BitSet();
+        if (subtree == null) return outside;
+        outside.set(0, fileCount());
+        for (TreeEntry entry : entries()) {
+            if (entry instanceof TreeEntry.File inside) outside.clear(inside.number());
+        }
+        return outside;
+    }
+
     public ContentId body() {
         return header.body();
     }
 
     /** Whether the tree is one file rather than a folder. Its only entry then has the file's name. */
     public boolean isSingleFile() {
-        return header.isSingleFile();
+        return subtree == null ? header.isSingleFile() : subtree.isFile();
     }
 
     public int entryCount() {
@@ -83,11 +124,11 @@ public final class TreeIndex implements AutoCloseable {
 
     /** All folders and links, and the files with these numbers. */
     Iterable<TreeEntry> entries(IntPredicate hasNumber) {
-        return select(reader -> !reader.kind().isFile() || hasNumber.test(reader.filesRead() - 1), IndexReader::entry);
+        return select(reader -> !reader.kind().isFile() || hasNumber.test(reader.filesRead() - 1), this::entryOf);
     }
 
     Iterable<TreeEntry> links() {
-        return select(reader -> reader.kind() == EntryKind.LINK, IndexReader::entry);
+        return select(reader -> reader.kind() == EntryKind.LINK, this::entryOf);
     }
 
     /** All files in index order, empty ones included. */
@@ -97,12 +138,12 @@ public final class TreeIndex implements AutoCloseable {
 
     /** The files with these numbers, in index order. */
     public Iterable<TreeEntry.File> files(IntPredicate hasNumber) {
-        return select(reader -> reader.kind().isFile() && hasNumber.test(reader.filesRead() - 1), IndexReader::file);
+        return select(reader -> reader.kind().isFile() && hasNumber.test(reader.filesRead() - 1), this::fileOf);
     }
 
     /** The files whose size passes the test, in index order. */
     public Iterable<TreeEntry.File> filesOfSize(LongPredicate hasSize) {
-        return select(reader -> reader.kind().isFile() && hasSize.test(reader.sizeBytes()), IndexReader::file);
+        return select(reader -> reader.kind().isFile() && hasSize.test(reader.sizeBytes()), this::fileOf);
     }
 
     /** The files that are segments of their own, in index order. */
@@ -112,11 +153,27 @@ public final class TreeIndex implements AutoCloseable {
 
     /** The first file of each segment, in index order. */
     public Iterable<TreeEntry.File> firstFilesOfSegments() {
-        return select(IndexReader::startsSegment, IndexReader::file);
+        return select(IndexReader::startsSegment, this::fileOf);
+    }
+
+    /** Null if it is outside this view. */
+    private @Nullable TreeEntry entryOf(IndexReader reader) {
+        TreeEntry entry = reader.entry();
+        if (subtree == null) return entry;
+        return subtree.contains(entry) ? subtree.inner(entry) : null;
+    }
+
+    private TreeEntry.File fileOf(IndexReader reader) {
+        return subtree == null ? reader.file() : subtree.innerFile(reader.file());
+    }
+
+    private interface Decoder<T> {
+        @Nullable
+        T decode(IndexReader reader);
     }
 
     /** Makes objects only of the selected entries, which is most of the cost of a pass. */
-    private <T> Iterable<T> select(Predicate<IndexReader> isSelected, Function<IndexReader, T> toEntry) {
+    private <T> Iterable<T> select(Predicate<IndexReader> isSelected, Decoder<T> decoder) {
         return () -> new Lookahead<>() {
             private final IndexReader reader = streamReader();
 
@@ -124,7 +181,8 @@ public final class TreeIndex implements AutoCloseable {
             @Nullable
             T read() throws IOException {
                 while (reader.next()) {
-                    if (isSelected.test(reader)) return toEntry.apply(reader);
+                    T entry = isSelected.test(reader) ? decoder.decode(reader) : null;
+                    if (entry != null) return entry;
                 }
                 return null;
             }
@@ -163,7 +221,7 @@ public final class TreeIndex implements AutoCloseable {
         try {
             while (reader.bodyEnd() < end && reader.next()) {
                 boolean overlaps = reader.bodyEnd() > bodyOffset && reader.bodyEnd() - reader.sizeBytes() < end;
-                if (reader.sizeBytes() > 0 && overlaps) files.add(reader.file());
+                if (reader.sizeBytes() > 0 && overlaps) files.add(fileOf(reader));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -190,11 +248,11 @@ public final class TreeIndex implements AutoCloseable {
 
     /** The first entry whose path is not before the given one in index order. */
     public Optional<TreeEntry> ceiling(String path) {
-        byte[] wanted = path.getBytes(StandardCharsets.UTF_8);
+        byte[] wanted = (subtree == null ? path : subtree.outer(path)).getBytes(StandardCharsets.UTF_8);
         IndexReader reader = lookupReader(outline.checkpoints().last(position -> position.isBefore(wanted)));
         try {
             while (reader.next()) {
-                if (reader.comparePathTo(wanted) >= 0) return Optional.of(reader.entry());
+                if (reader.comparePathTo(wanted) >= 0) return Optional.ofNullable(entryOf(reader));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

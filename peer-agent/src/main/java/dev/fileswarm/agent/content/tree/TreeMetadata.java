@@ -5,12 +5,37 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
+import java.util.Optional;
 
 /** The files that a holder keeps for one copy of a tree, in a folder of their own. */
 public record TreeMetadata(Path folder) {
     /** See {@link TreeIndex}. */
     public Path index() {
         return folder.resolve("index");
+    }
+
+    /** Opens the index, as a {@linkplain TreeIndex#at view} if the copy is of a path inside the tree. */
+    public TreeIndex openIndex() throws IOException {
+        String path = readRootPath();
+        TreeIndex whole = TreeIndex.open(index());
+        Optional<TreeIndex> view = whole.at(path);
+        if (view.isPresent()) return view.get();
+        whole.close();
+        throw new InvalidIndexException("it lacks " + TreePaths.quote(path));
+    }
+
+    /** Empty for a copy of the tree's root. */
+    public String readRootPath() throws IOException {
+        return Files.exists(rootPath()) ? Files.readString(rootPath()) : "";
+    }
+
+    public void writeRootPath(String path) throws IOException {
+        if (!path.isEmpty())
+            Files.writeString(rootPath(), path, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+    }
+
+    private Path rootPath() {
+        return folder.resolve("root-path");
     }
 
     /** See {@link BlockHashFile}. */

@@ -20,6 +20,6 @@ public record FolderStatus(
         List<Part> parts,
         boolean isPrivate,
         @Nullable PushOptions lastPush) {
-    /** The version of the paths that the patterns select, which is of all paths if there are none. */
-    public record Part(long version, String tree, List<String> include, List<String> exclude) {}
+    /** The version of the paths that the patterns select, or of all if there are none. The folder stands for {@code path} in it, which is empty for the root. */
+    public record Part(long version, String tree, String path, List<String> include, List<String> exclude) {}
 }

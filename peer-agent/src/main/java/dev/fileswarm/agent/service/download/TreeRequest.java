@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param patch the name of the version's patch; null if it has none
  * @param base the versions that this one builds on; null if it names none
  * @param choice null if the version was asked for by its number
+ * @param path the folder or file of the tree that becomes the target, and to which the patterns are relative; empty for the root
  */
 @NullMarked
 public record TreeRequest(
@@ -41,7 +42,8 @@ public record TreeRequest(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scopeId,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String patch,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String base,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Choice choice) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Choice choice,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String path) {
     /** The attribute of a version that holds the content id of its cut list. */
     public static final String CUTS_ATTRIBUTE = "cuts";
 
@@ -74,6 +76,7 @@ public record TreeRequest(
         if (id == null || artifact == null) throw new IllegalArgumentException("a tree id and an artifact are needed");
         include = include == null ? List.of() : List.copyOf(include);
         exclude = exclude == null ? List.of() : List.copyOf(exclude);
+        path = path == null ? "" : path;
     }
 
     public static TreeRequest of(
@@ -92,7 +95,8 @@ public record TreeRequest(
                 version.scope().toStored(),
                 version.attributes().get(PATCH_ATTRIBUTE),
                 version.attributes().get(BASE_ATTRIBUTE),
-                null);
+                null,
+                "");
     }
 
     public TreeRequest withHardLinks(HardLinks links) {
@@ -110,7 +114,27 @@ public record TreeRequest(
                 scopeId,
                 patch,
                 base,
-                choice);
+                choice,
+                path);
+    }
+
+    public TreeRequest at(String newPath) {
+        return new TreeRequest(
+                id,
+                artifact,
+                version,
+                size,
+                files,
+                cuts,
+                include,
+                exclude,
+                outsideLinks,
+                hardLinks,
+                scopeId,
+                patch,
+                base,
+                choice,
+                newPath);
     }
 
     /** Notes the tag, if the user's reference names one. */
@@ -124,7 +148,7 @@ public record TreeRequest(
     /** The same part of another version, chosen in the same way. */
     public TreeRequest withVersion(ArtifactVersion other) {
         TreeRequest next = of(other, include, exclude, outsideLinks);
-        return next.withHints(next.patch, next.base, choice);
+        return next.withHints(next.patch, next.base, choice).at(path);
     }
 
     public TreeRequest withoutPatch() {
@@ -151,7 +175,8 @@ public record TreeRequest(
                 scopeId,
                 newPatch,
                 newBase,
-                newChoice);
+                newChoice,
+                path);
     }
 
     /** Such as {@code anna/model:v7}. */

@@ -1,13 +1,34 @@
 package dev.fileswarm.agent.service.error;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Turns what goes wrong with trees into errors of a call. */
 @NullMarked
 public final class TreeProblems {
     private TreeProblems() {}
+
+    /** Like {@link TreeIndex#at}, but explains why there is no such view. */
+    public static TreeIndex viewAt(TreeIndex whole, String path, String reference) throws AgentException {
+        Optional<TreeIndex> view = whole.at(path);
+        if (view.isPresent()) return view.get();
+        String folder = TreePaths.parent(path);
+        while (whole.at(folder).isEmpty()) folder = TreePaths.parent(folder);
+        throw ErrorCode.FILE_NOT_FOUND.exception(
+                whole.find(path).orElse(null) instanceof TreeEntry.Link link
+                        ? TreePaths.quote(path) + " in " + reference + " is only a link to "
+                                + TreePaths.quote(link.target())
+                        : reference + " has no file or folder " + TreePaths.quote(path),
+                Advice.of("see what it has: ")
+                        .command("ls " + ShellWord.of(folder.isEmpty() ? reference : reference + "/" + folder)));
+    }
 
     public static AgentException of(ScanException failure) {
         ErrorCode code = switch (failure.kind()) {

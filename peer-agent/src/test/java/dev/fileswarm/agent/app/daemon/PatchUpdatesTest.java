@@ -214,7 +214,8 @@ class PatchUpdatesTest extends SubscriberFixture {
                 null,
                 fault.equals("misnamed") ? "v1/../key" : "v1/" + id,
                 null,
-                null);
+                null,
+                "");
 
         assertThat(get(request(version, tree, target)).bytes()).isGreaterThan(FEW_BYTES);
         assertThat(events.toString()).doesNotContain("banned");

@@ -455,7 +455,21 @@ class TreeDownloadsTest {
     void an_index_that_is_larger_than_its_version_says_is_refused() throws Exception {
         ArtifactVersion real = push(sample());
         TreeRequest understated = new TreeRequest(
-                real.tree(), "anna/small", 1, 10, 1, null, List.of(), List.of(), false, null, null, null, null, null);
+                real.tree(),
+                "anna/small",
+                1,
+                10,
+                1,
+                null,
+                List.of(),
+                List.of(),
+                false,
+                null,
+                null,
+                null,
+                null,
+                null,
+                "");
 
         assertThat(failureOf(() -> ben.fetch(request(real, understated, target), NOBODY))
                         .code())

@@ -53,6 +53,7 @@ import tools.jackson.databind.json.JsonMapper;
             "  fileswarm get a.csv b.csv '*.jpg' --into data",
             "  fileswarm get anna/model --released --into /srv --seed",
             "  fileswarm get anna/model:v3 --include '*.json'",
+            "  fileswarm get anna/docs/protocols/blot.md",
             "  fileswarm get 3f2a91c0 -o ~/Downloads/copy.iso",
             "  fileswarm get film.mkv --chunks 0,2,5-9",
             "  fileswarm get big.iso --from alice",
@@ -70,7 +71,8 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE|ID",
-            description = "File name, quoted pattern, content id (8 or more digits), or [OWNER/]NAME[:VERSION].")
+            description =
+                    "File name, quoted pattern, content id (8 or more digits), [OWNER/]NAME[:VERSION], or OWNER/NAME[:VERSION]/PATH.")
     List<String> operands = List.of();
 
     @Option(

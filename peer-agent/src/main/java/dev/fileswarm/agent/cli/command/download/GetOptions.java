@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.values.ChunkNumbers;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.PathPatterns;
+import dev.fileswarm.agent.cli.values.PathReference;
 import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.peer.transfer.TransportChoice;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -18,7 +19,6 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,9 +107,10 @@ final class GetOptions {
     }
 
     /** Returns the request for a version of an artifact. */
-    FetchRequest request(Reference reference, ArtifactVersion version, Path path) {
+    FetchRequest request(PathReference source, ArtifactVersion version, Path path) {
         TreeRequest tree = TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks)
-                .chosenBy(reference, released);
+                .chosenBy(source.version(), released)
+                .at(source.path());
         return new FetchRequest.Tree(version.body(), tree, target(path), fetchOptions());
     }
 

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.values.PathReference;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -93,6 +94,11 @@ final class Operands {
 
     /** A file may have wildcards in its name, so an exact name comes before a pattern. */
     private void add(String text) throws IOException, AgentException {
+        Optional<PathReference> inside = PathReference.tryParse(text);
+        if (inside.isPresent()) {
+            addArtifact(text, inside.get());
+            return;
+        }
         ArtifactLookup.Meaning meaning;
         try {
             meaning = artifacts.interpret(text, () -> find(text));
@@ -105,7 +111,8 @@ final class Operands {
         switch (meaning) {
             case ArtifactLookup.Meaning.File(ContentResolver.Found found) ->
                 addFile(text, found.content(), nameFor(text, found), isByName(text, found));
-            case ArtifactLookup.Meaning.Artifact(Reference reference) -> addArtifact(text, reference);
+            case ArtifactLookup.Meaning.Artifact(Reference reference) ->
+                addArtifact(text, PathReference.ofRoot(reference));
         }
     }
 
@@ -205,20 +212,20 @@ final class Operands {
         wanted.add(_ -> request);
     }
 
-    private void addArtifact(String text, Reference reference) throws IOException {
+    private void addArtifact(String text, PathReference source) throws IOException {
+        Reference reference = source.version();
         if (options.chunks != null) {
             throw CommandFailure.usage(
                     "--chunks applies to offered files, but " + text + " is an artifact",
                     "select paths with --include or --exclude");
         }
         requireOnlyPeer();
-        String name =
-                Objects.requireNonNullElse(destination.name(), reference.name().value());
+        String name = Objects.requireNonNullElse(destination.name(), source.name());
         Path target = destination.locate(name, /* isTyped= */ true);
         wanted.add(new Wanted.Artifact(
                 agent -> options.released
                         ? artifacts.resolveReleased(agent, reference)
                         : artifacts.resolve(agent, reference),
-                version -> options.request(reference, version, target)));
+                version -> options.request(source, version, target)));
     }
 }

@@ -6,12 +6,14 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.TreeRows;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
+import dev.fileswarm.agent.cli.values.PathReference;
 import dev.fileswarm.agent.cli.values.Seconds;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TreeProblems;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,7 +38,10 @@ import picocli.CommandLine.Parameters;
             "  fileswarm ls anna/model:v3 --include '*.json'"
         })
 public final class LsCommand extends Command {
-    @Parameters(index = "0", paramLabel = "REF", description = "An artifact: [OWNER/]NAME[:VERSION or :TAG].")
+    @Parameters(
+            index = "0",
+            paramLabel = "REF",
+            description = "An artifact: [OWNER/]NAME[:VERSION or :TAG]. With the owner, a /PATH may follow.")
     String reference = "";
 
     @Mixin
@@ -53,12 +58,14 @@ public final class LsCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         PathFilter filter = patterns.filter();
-        ArtifactLookup.Indexed found =
-                new ArtifactLookup(invocation()).fetchIndex(ArtifactLookup.parse(reference), giveUpAfter);
+        PathReference source = ArtifactLookup.parseWithPath(reference);
+        ArtifactLookup.Indexed found = new ArtifactLookup(invocation()).fetchIndex(source.version(), giveUpAfter);
         long files = 0;
         long sizeBytes = 0;
         try (TreeIndex index = TreeIndex.open(found.indexFile())) {
-            for (TreeEntry entry : index.entries()) {
+            for (TreeEntry entry : TreeProblems.viewAt(
+                            index, source.path(), found.version().reference())
+                    .entries()) {
                 if (!filter.selects(entry)) continue;
                 print(entry);
                 if (entry instanceof TreeEntry.File file) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -12,6 +13,8 @@ import dev.fileswarm.agent.content.tree.scan.FolderComparison;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
 import java.io.IOException;
@@ -37,25 +40,33 @@ final class LocalTrees {
     }
 
     /** Prints each difference, and returns how many there are. */
-    static long compare(Path folder, Path indexFile, PathFilter filter, ScanOptions options, Output output)
-            throws IOException, InterruptedException {
-        try (TreeIndex index = TreeIndex.open(indexFile)) {
-            return FolderComparison.compare(index, folder, filter, options, progress(folder, output), difference -> {
-                output.progress("");
-                output.line(Printable.escaped(difference.path()) + ": "
-                        + difference.kind().description());
-                output.event(
-                        "difference",
-                        Map.of(
-                                "path",
-                                difference.path(),
-                                "kind",
-                                difference
-                                        .kind()
-                                        .name()
-                                        .toLowerCase(Locale.ROOT)
-                                        .replace('_', '-')));
-            });
+    static long compare(
+            Path folder,
+            ArtifactLookup.Indexed version,
+            String path,
+            PathFilter filter,
+            ScanOptions options,
+            Output output)
+            throws AgentException, IOException, InterruptedException {
+        try (TreeIndex whole = TreeIndex.open(version.indexFile())) {
+            TreeIndex index = TreeProblems.viewAt(whole, path, version.version().reference());
+            return FolderComparison.compare(
+                    index, folder, filter.within(index), options, progress(folder, output), difference -> {
+                        output.progress("");
+                        output.line(Printable.escaped(difference.path()) + ": "
+                                + difference.kind().description());
+                        output.event(
+                                "difference",
+                                Map.of(
+                                        "path",
+                                        difference.path(),
+                                        "kind",
+                                        difference
+                                                .kind()
+                                                .name()
+                                                .toLowerCase(Locale.ROOT)
+                                                .replace('_', '-')));
+                    });
         } finally {
             output.progress("");
         }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
+import dev.fileswarm.agent.cli.values.PathReference;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
@@ -48,7 +49,8 @@ public final class VerifyCommand extends Command {
     @Parameters(
             index = "1",
             paramLabel = "ID|NAME",
-            description = "A content id, a prefix of 8 or more digits, an offered file's name, or an artifact.")
+            description =
+                    "A content id, a prefix of 8 or more digits, an offered file's name, an artifact, or a path in one.")
     String id;
 
     @Mixin
@@ -63,21 +65,23 @@ public final class VerifyCommand extends Command {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         Path local = surroundings().resolve(file);
         ArtifactLookup artifacts = new ArtifactLookup(invocation());
-        if (Files.isDirectory(local)) return verifyTree(local, artifacts, ArtifactLookup.parse(id));
+        if (Files.isDirectory(local) || PathReference.tryParse(id).isPresent())
+            return verifyTree(local, artifacts, ArtifactLookup.parseWithPath(id));
         Hashing.requireFile(local);
         return switch (artifacts.interpret(id, () -> new ContentResolver(invocation()).resolve(id))) {
             case ArtifactLookup.Meaning.File(ContentResolver.Found found) -> verifyFile(local, found.content());
-            case ArtifactLookup.Meaning.Artifact(Reference reference) -> verifyTree(local, artifacts, reference);
+            case ArtifactLookup.Meaning.Artifact(Reference reference) ->
+                verifyTree(local, artifacts, PathReference.ofRoot(reference));
         };
     }
 
-    private ExitStatus verifyTree(Path local, ArtifactLookup artifacts, Reference reference)
+    private ExitStatus verifyTree(Path local, ArtifactLookup artifacts, PathReference source)
             throws IOException, AgentException, InterruptedException {
         PathFilter filter = patterns.filter();
         ScanOptions options = FolderScans.options(List.of(), followLinks ? LinkPolicy.FOLLOW : LinkPolicy.KEEP_OUTSIDE);
-        ArtifactLookup.Indexed found = artifacts.fetchIndex(reference, null);
+        ArtifactLookup.Indexed found = artifacts.fetchIndex(source.version(), null);
         String version = found.version().reference();
-        long differences = LocalTrees.compare(local, found.indexFile(), filter, options, output());
+        long differences = LocalTrees.compare(local, found, source.path(), filter, options, output());
         if (differences > 0) {
             throw new CommandFailure(
                     ErrorCode.CONTENT_DIFFERS,

@@ -43,7 +43,7 @@ public record BaseFiles(
 
     public static BaseFiles open(TreeMetadata metadata, PathFilter selection) throws IOException {
         BitSet mapped = metadata.readMapped();
-        TreeIndex index = TreeIndex.open(metadata.index());
+        TreeIndex index = metadata.openIndex();
         try {
             return new BaseFiles(index, selection, FileIdentityTable.openReadOnly(metadata.identities()), mapped, null);
         } catch (IOException e) {

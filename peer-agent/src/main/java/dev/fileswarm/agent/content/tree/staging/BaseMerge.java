@@ -75,7 +75,8 @@ public final class BaseMerge {
                             : MerkleTree.emptyRoot());
         }
         try (TreeIndex merged = TreeIndex.open(into.index())) {
-            return !TreeDiff.between(merged, part.index()).iterator().hasNext();
+            return part.index().rootPath().isEmpty()
+                    && !TreeDiff.between(merged, part.index()).iterator().hasNext();
         }
     }
 

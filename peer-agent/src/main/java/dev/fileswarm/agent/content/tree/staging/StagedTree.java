@@ -73,10 +73,10 @@ public final class StagedTree implements PartData {
         this.selection = selection;
         this.target = target;
         this.untouched = untouched;
-        this.needed = untouched.needed(selection.filter());
-        this.written = untouched.written(selection.filter());
+        this.needed = untouched.needed(selection.filter(index));
+        this.written = untouched.written(selection.filter(index));
         this.index = index;
-        this.body = new StagedBody(staging, target, index, selection.filter(), untouched, keptData);
+        this.body = new StagedBody(staging, target, index, selection.filter(index), untouched, keptData);
         this.blockHashes = BlockHashFile.open(staging.metadata().blockHashes());
     }
 
@@ -98,10 +98,11 @@ public final class StagedTree implements PartData {
             throws IOException {
         StagingFolder staging = StagingFolder.open(path);
         if (staging.isResumed()) heartbeat.run();
-        TreeIndex index = TreeIndex.open(indexFile);
+        TreeIndex whole = TreeIndex.open(indexFile);
         try {
+            TreeIndex index = whole.at(selection.path()).orElseThrow(() -> new NoSuchFileException(selection.path()));
             UntouchedFiles untouched = planned == null ? UntouchedFiles.load(staging.untouched()) : planned;
-            PathFilter written = untouched.written(selection.filter());
+            PathFilter written = untouched.written(selection.filter(index));
             Preflight.check(index, written, staging);
             staging.prepare(index, selection, written, heartbeat);
             KeptData linked = links == null ? null : links.apply(index, staging);
@@ -111,7 +112,7 @@ public final class StagedTree implements PartData {
             if (links != null) tree.startSync(); // the links reach the disk while the changed files arrive
             return tree;
         } catch (IOException | RuntimeException e) {
-            index.close();
+            whole.close();
             throw e;
         }
     }

@@ -120,7 +120,7 @@ record StagingFolder(Path path, boolean isResumed) {
                 ? new String(Files.readAllBytes(selectionFile), StandardCharsets.UTF_8)
                 : "";
         if (!found.equals(wanted)) {
-            if (found.startsWith(selection.id() + "\n")) deleteUnselected(index, selection.filter());
+            if (found.startsWith(selection.root() + "\n")) deleteUnselected(index, selection.filter(index));
             else Folders.deleteRecursively(content());
             PrivateFiles.writeUnsynced(selectionFile, wanted);
         }
@@ -157,7 +157,7 @@ record StagingFolder(Path path, boolean isResumed) {
     }
 
     private static String describe(TreeSelection selection) {
-        StringBuilder text = new StringBuilder().append(selection.id()).append('\n');
+        StringBuilder text = new StringBuilder().append(selection.root()).append('\n');
         selection.include().forEach(pattern -> text.append("+ ").append(pattern).append('\n'));
         selection.exclude().forEach(pattern -> text.append("- ").append(pattern).append('\n'));
         return text.toString();

@@ -53,6 +53,6 @@ record StagingOpener(
 
     private TreeSelection selection() {
         TreeRequest tree = request.tree();
-        return new TreeSelection(TreeId.parse(tree.id()), tree.include(), tree.exclude());
+        return new TreeSelection(TreeId.parse(tree.id()), tree.path(), tree.include(), tree.exclude());
     }
 }

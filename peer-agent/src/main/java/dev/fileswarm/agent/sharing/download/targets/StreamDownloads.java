@@ -73,13 +73,14 @@ public final class StreamDownloads {
 
     private FetchReport streamTree(FetchRequest.Tree request, OutputStream out, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        TreeDownload download = TreeDownload.of(request);
-        try (IndexCache.Lease lease = indexes.open(download, listener)) {
-            TreeIndex index = lease.index();
+        TreeDownload requested = TreeDownload.of(request);
+        try (IndexCache.Lease lease = indexes.open(requested, listener)) {
+            TreeIndex index = requested.viewOf(lease.index());
+            TreeDownload download = requested.within(index);
             download.requireAcceptable(index);
             FileProgress files = new FileProgress(index, download.filter());
             ChunkSet wanted = download.filter().chunksOf(index);
-            TarOutput tar = index.isSingleFile()
+            TarOutput tar = lease.index().isSingleFile()
                     ? null
                     : new TarOutput(index, download.filter(), wanted, request.fileName(), out);
             FetchReport report;
@@ -92,7 +93,7 @@ public final class StreamDownloads {
             if (tar != null) tar.finish();
             return report.ofTree(Path.of("-"), download.report(files, index));
         } catch (InvalidIndexException e) {
-            throw TreeProblems.of(e, download.tree().reference());
+            throw TreeProblems.of(e, requested.tree().reference());
         }
     }
 

@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +64,8 @@ final class TargetHistory implements Closeable {
         this.index = index;
         this.held = held;
         this.part = index.isSingleFile()
-                ? Part.whole(KnownVersion.of(tree))
-                : new Part(KnownVersion.of(tree), tree.include(), tree.exclude());
+                ? new Part(KnownVersion.of(tree), index.rootPath(), List.of(), List.of())
+                : new Part(KnownVersion.of(tree), index.rootPath(), tree.include(), tree.exclude());
     }
 
     /** Opens the base of a target that exists, and is of the tree's kind. Null if it has none. */
@@ -73,9 +74,11 @@ final class TargetHistory implements Closeable {
         Path path = request.target().toRealPath();
         mode = request.destination().force() ? FolderEvent.Mode.OVERWRITTEN : FolderEvent.Mode.UPDATED;
         Optional<Checkout> found = held.workingCopies().open(path, tree.artifact());
-        if (found.isEmpty()) found = held.workingCopies().recognize(path, tree.artifact(), progress);
+        if (found.isEmpty() && part.path().isEmpty())
+            found = held.workingCopies().recognize(path, tree.artifact(), progress);
         if (found.isEmpty()) return null;
-        if (found.get().base().index().isSingleFile() != index.isSingleFile()) {
+        if (found.get().base().index().isSingleFile() != index.isSingleFile()
+                || !found.get().rootPath().equals(part.path())) {
             found.get().close();
             mode = FolderEvent.Mode.CREATED;
             return null;
@@ -145,6 +148,7 @@ final class TargetHistory implements Closeable {
     /** A file that has changed since the comparison began gets no identity, so the next update hashes it. */
     private void describe(Path indexFile, PathFilter equalFiles, TreeMetadata into) throws IOException {
         Placement.linkOrCopy(indexFile, into.index());
+        into.writeRootPath(part.path());
         try (FileIdentityTable identities = FileIdentityTable.open(into.identities())) {
             for (TreeEntry entry : equalFiles.entriesOf(index)) {
                 if (!(entry instanceof TreeEntry.File file)) continue;

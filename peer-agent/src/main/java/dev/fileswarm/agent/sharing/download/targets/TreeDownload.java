@@ -79,9 +79,19 @@ record TreeDownload(ContentId body, TreeRequest tree, FetchOptions options, Tree
         return Objects.requireNonNull(Reference.parse(tree.artifact()).owner());
     }
 
+    /** The view of the index that has the target as its root. */
+    TreeIndex viewOf(TreeIndex whole) throws AgentException {
+        return TreeProblems.viewAt(whole, tree.path(), tree.reference());
+    }
+
+    /** This download, with a filter that selects only files of that view. */
+    TreeDownload within(TreeIndex view) {
+        return new TreeDownload(body, tree, options, id, filter.within(view));
+    }
+
     /** Fails if the patterns select nothing, or if a link leaves the tree and the receiver has not allowed that. */
     void requireAcceptable(TreeIndex index) throws AgentException {
-        if (!filter.selectsAll() && !filter.entriesOf(index).iterator().hasNext()) {
+        if (!filter.hasNoPatterns() && !filter.entriesOf(index).iterator().hasNext()) {
             throw ErrorCode.FILE_NOT_FOUND.exception(
                     "the patterns select nothing in " + tree.reference(),
                     Advice.ofCommand("ls").and(" lists the files of an artifact"));

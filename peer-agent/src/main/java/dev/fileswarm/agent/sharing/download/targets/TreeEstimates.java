@@ -78,10 +78,10 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
                         lease.index(),
                         heldTrees,
                         new HashingEvents(request.fileName(), listener).as(StepProgress.SEARCHING))) {
-            TreeIndex index = lease.index();
+            TreeIndex index = update.index();
             download.requireAcceptable(index);
             update.examineTarget();
-            return summary.of(download, index, update);
+            return summary.of(update.download(), index, update);
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         }

@@ -102,7 +102,7 @@ final class TreeTarget implements JobTarget {
                         lease.index(),
                         heldTrees,
                         hashing(job, listener).as(StepProgress.SEARCHING))) {
-            TreeIndex index = lease.index();
+            TreeIndex index = update.index();
             download.requireAcceptable(index);
             update.examineTarget();
             TreeSeeder.Arrival arrival = new TreeSeeder.Arrival(
@@ -114,8 +114,8 @@ final class TreeTarget implements JobTarget {
                     update.needed(),
                     update.history().event());
             JobResult result = update.isUpToDate()
-                    ? adopt(download, arrival, update, job, listener)
-                    : transfer(download, arrival, update, base, job, listener);
+                    ? adopt(update.download(), arrival, update, job, listener)
+                    : transfer(update.download(), arrival, update, base, job, listener);
             if (result.isFinished()) update.reportEdits(listener);
             return result;
         } catch (InvalidIndexException e) {

@@ -54,14 +54,24 @@ final class TreeUpdate implements AutoCloseable {
     private @Nullable LeasedCopy linkBase;
     private boolean isUpToDate;
 
-    TreeUpdate(
-            FetchRequest request, TreeDownload download, TreeIndex index, HeldTrees heldTrees, HashProgress progress) {
+    TreeUpdate(FetchRequest request, TreeDownload download, TreeIndex whole, HeldTrees heldTrees, HashProgress progress)
+            throws AgentException {
         this.request = request;
-        this.download = download;
-        this.index = index;
+        this.index = download.viewOf(whole);
+        this.download = download.within(index);
         this.heldTrees = heldTrees;
         this.progress = progress;
         this.history = new TargetHistory(request, download.tree(), index, heldTrees);
+    }
+
+    /** The view of the index that has the target as its root. */
+    TreeIndex index() {
+        return index;
+    }
+
+    /** The download, limited to that view. */
+    TreeDownload download() {
+        return download;
     }
 
     /** Compares an existing target with the tree, and fails if the download may not change it. Call this first. */

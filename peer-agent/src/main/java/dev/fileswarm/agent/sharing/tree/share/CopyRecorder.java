@@ -84,7 +84,10 @@ record CopyRecorder(WorkingCopies workingCopies) {
                 new KnownVersion(copy.version(), next, null, 0, 0, copy.scope().isPrivate());
         if (Files.isRegularFile(index))
             workingCopies.recordInterruption(
-                    tree.root(), copy.artifact(), new Part(version, copy.include(), copy.exclude()), index);
+                    tree.root(),
+                    copy.artifact(),
+                    new Part(version, tree.folder().metadata().readRootPath(), copy.include(), copy.exclude()),
+                    index);
     }
 
     private boolean isOvertaken(SharedTree tree) {
@@ -130,7 +133,9 @@ record CopyRecorder(WorkingCopies workingCopies) {
                     .filter(identity -> !identity.hasChangeTime())
                     .isPresent()) return null;
             return new FolderEvent.Downloaded(
-                    new Part(version, copy.include(), copy.exclude()), null, FolderEvent.Mode.OVERWRITTEN);
+                    new Part(version, tree.folder().metadata().readRootPath(), copy.include(), copy.exclude()),
+                    null,
+                    FolderEvent.Mode.OVERWRITTEN);
         }
     }
 

@@ -69,7 +69,7 @@ final class OpenCopy implements Closeable {
 
     static OpenCopy open(TreeCopy copy, Path root, CopyFolder folder) throws IOException {
         Manifest manifest = folder.readManifest(ContentId.parse(copy.body()));
-        TreeIndex index = TreeIndex.open(folder.metadata().index());
+        TreeIndex index = folder.metadata().openIndex();
         BlockHashFile blockHashes = null;
         try {
             blockHashes = BlockHashFile.openReadOnly(folder.metadata().blockHashes());

@@ -321,10 +321,11 @@ final class SharedTree implements ContentSource {
     /** Withdraws the uncached chunks of changed files, and holds those of restored files again. */
     private void check() throws IOException, InterruptedException {
         ChunkSet intact = copy.chunks();
-        PathFilter filter = PathFilter.of(copy.include(), copy.exclude());
         String firstChanged = null;
         boolean hasEdits = false;
         try (CopyHandle.Lease lease = handle.lease()) {
+            PathFilter filter = PathFilter.of(copy.include(), copy.exclude())
+                    .within(lease.copy().index());
             for (TreeEntry.File file : lease.copy().index().files()) {
                 if (Thread.interrupted()) throw new InterruptedException("checking " + root);
                 if (file.sizeBytes() == 0

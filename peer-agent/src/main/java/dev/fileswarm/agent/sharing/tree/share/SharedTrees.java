@@ -231,7 +231,7 @@ public final class SharedTrees implements AutoCloseable {
                         tree.copy().artifact(),
                         tree.copy().version(),
                         Path.of(tree.copy().path()),
-                        tree.folder().metadata().index()))
+                        tree.folder().metadata()))
                 .toList();
     }
 

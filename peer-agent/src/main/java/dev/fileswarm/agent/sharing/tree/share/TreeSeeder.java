@@ -108,6 +108,7 @@ public final class TreeSeeder {
             folder = trees.createFolder(arrival.request().scope().isPrivate());
             TreeMetadata metadata = folder.metadata();
             Placement.linkOrCopy(arrival.indexFile(), metadata.index());
+            metadata.writeRootPath(arrival.index().rootPath());
             Path cutList = arrival.cutList();
             if (cutList != null && Files.exists(cutList)) Placement.linkOrCopy(cutList, metadata.cuts());
             ChunkSet held = servableChunks(arrival);

@@ -35,6 +35,11 @@ public final class Checkout implements Closeable {
         return history;
     }
 
+    /** The path in the artifact that the folder stands for; empty for the root. */
+    public String rootPath() {
+        return history.parts().getLast().path();
+    }
+
     /** The version whose index the base has; empty if the base is a mixture. */
     public Optional<KnownVersion> version() {
         return history.parts().size() == 1

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.work;
 
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record PrivateFolders(WorkingCopies copies, Supplier<List<Holder>> served, Predicate<Reference> hasReaders) {
     /** A folder with files of a private artifact, and the index that lists them. */
-    public record Holder(String artifact, long version, Path path, Path index) {}
+    public record Holder(String artifact, long version, Path path, TreeMetadata files) {}
 
     /** The artifacts that have files at or below a real path. */
     public List<String> at(Path path) throws IOException {
@@ -59,7 +60,7 @@ public record PrivateFolders(WorkingCopies copies, Supplier<List<Holder>> served
                         copy.state().artifact(),
                         copy.history().parts().getLast().version().number(),
                         copy.path(),
-                        copy.baseIndex()));
+                        copy.baseFiles()));
         }
         if (since == 0) holders.addAll(served.get());
         return holders.stream()
@@ -74,7 +75,7 @@ public record PrivateFolders(WorkingCopies copies, Supplier<List<Holder>> served
             return holder.path().equals(path)
                     || isShared.test(path.relativize(holder.path()).toString());
         if (!path.startsWith(holder.path())) return false;
-        try (TreeIndex index = TreeIndex.open(holder.index())) {
+        try (TreeIndex index = holder.files().openIndex()) {
             return index.find(holder.path().relativize(path).toString()).isPresent();
         } catch (IOException e) {
             return true; // in doubt, a path inside a private folder is private

@@ -70,8 +70,9 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
             // Without a base, the other writers' folders keep those files.
             return new Result(excluded.isPresent() ? Lineage.NONE : merged, excluded);
         }
-        boolean hasBase = !history.parts().isEmpty();
-        boolean isPart = hasBase && history.lacksPaths();
+        boolean hasBase =
+                !history.parts().isEmpty() && history.parts().getLast().path().isEmpty();
+        boolean isPart = !history.parts().isEmpty() && history.lacksPaths();
         if (!isPart && !ifCurrent && !hasOtherWriter(current, own)) return new Result(own, Optional.empty());
 
         Optional<PathList> dropped = droppedFrom(current);
@@ -142,7 +143,7 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
     /** Visits the files and links in which a tree differs from the folder's base. */
     private void forEachChange(TreeIndex tree, ChangeVisitor visitor) throws IOException, InterruptedException {
         try (Checkout checkout = copies.open(folder.path(), folder.artifact()).orElse(null)) {
-            for (EntryPair pair : checkout == null
+            for (EntryPair pair : checkout == null || !checkout.rootPath().isEmpty()
                     ? EntryPair.of(List.of(), tree.entries())
                     : checkout.base().pairWith(tree, PathFilter.ALL)) {
                 if (!pair.isUnchanged() && !pair.isOnlyFolder()) visitor.visit(pair);

@@ -124,15 +124,15 @@ final class WorkingCopy {
         return Reference.parse(state.artifact()).equals(Reference.parse(artifact));
     }
 
-    Path baseIndex() {
-        return metadata(state.base()).index();
+    TreeMetadata baseFiles() {
+        return metadata(state.base());
     }
 
     FolderStatus status() {
         FolderHistory history = history();
         List<FolderStatus.Part> parts = history.parts().stream()
                 .map(part -> new FolderStatus.Part(
-                        part.version().number(), part.version().tree(), part.include(), part.exclude()))
+                        part.version().number(), part.version().tree(), part.path(), part.include(), part.exclude()))
                 .toList();
         return new FolderStatus(
                 path().toString(),
@@ -179,6 +179,7 @@ final class WorkingCopy {
     synchronized void beginUpdate(Part part, Path index) throws IOException {
         TreeMetadata files = newMetadata();
         Placement.linkOrCopy(index, files.index());
+        files.writeRootPath(part.path());
         Files.createFile(files.identities());
         commit(state.with(history(), state.base(), new Begun(part, seal(files))));
         isUpdating = true;
@@ -221,6 +222,7 @@ final class WorkingCopy {
         TreeMetadata own = newMetadata();
         Placement.linkOrCopy(files.index(), own.index());
         Placement.linkOrCopy(files.identities(), own.identities());
+        own.writeRootPath(files.readRootPath());
         own.writeMapped(files.readMapped());
         return seal(own);
     }

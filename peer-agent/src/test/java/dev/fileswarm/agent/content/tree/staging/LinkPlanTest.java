@@ -79,7 +79,7 @@ class LinkPlanTest {
 
     /** As a download whose chunks are all proven by the former version's hashes. */
     private void place() throws Exception {
-        TreeSelection all = new TreeSelection(tree.id(), List.of(), List.of());
+        TreeSelection all = new TreeSelection(tree.id(), "", List.of(), List.of());
         try (StagedTree staged = StagedTree.open(
                 folder.resolve("staging"), target, metadata.index(), all, plan.untouched(), plan, () -> {})) {
             staged.verified(new ChunkIndex(0), Files.readAllBytes(metadata.blockHashes()));

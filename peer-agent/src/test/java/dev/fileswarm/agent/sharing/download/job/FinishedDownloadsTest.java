@@ -108,7 +108,8 @@ class FinishedDownloadsTest {
                 null,
                 null,
                 null,
-                null);
+                null,
+                "");
         FetchRequest file = request("v3");
         return new FetchRequest.Tree(file.content(), tree, file.destination(), file.options());
     }

@@ -52,7 +52,7 @@ class StoredWorkingCopiesTest {
     @Test
     void a_record_of_a_later_format_is_ignored_and_kept() throws Exception {
         restore().record(folder, "anna/docs", PUSH, files);
-        Path record = restore().all().getFirst().baseIndex().getParent().resolveSibling("record.json");
+        Path record = restore().all().getFirst().baseFiles().folder().resolveSibling("record.json");
         Files.writeString(record, Files.readString(record).replace("\"format\":1", "\"format\":2"));
 
         assertThat(restore().list()).isEmpty();
