@@ -97,6 +97,18 @@ class OvertakenDownloadsTest extends SubscriberFixture {
         assertThat(left.asSourceFor(new Scope("b".repeat(32)))).isEmpty();
     }
 
+    @Test
+    void reuse_of_a_folder_skips_the_unfinished_downloads_in_it() throws Exception {
+        FetchRequest.Tree request = request(pushEdit(""), into);
+        Path staging =
+                Files.createDirectories(folder.resolve("other/.secret.00000000@" + "a".repeat(32) + ".tree.part"));
+        Files.write(staging.resolve("content"), weights);
+
+        assertThat(fetch(request.withReuse(List.of(staging.getParent().toString())))
+                        .reusedBytes())
+                .isZero();
+    }
+
     private FetchRequest offerEdit() throws Exception {
         Agent anna = agents.agent("anna");
         anna.offer(new OfferRequest(List.of(editWeights().toString()), null, null, false, false), NOBODY);

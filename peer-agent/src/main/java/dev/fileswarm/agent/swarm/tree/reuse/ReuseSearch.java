@@ -125,6 +125,14 @@ public final class ReuseSearch {
         if (!Files.exists(path)) return files; // a resumed download outlives it
         boolean isStagingFolder = LeftFile.isUnfinished(path);
         Files.walkFileTree(path.toRealPath(), new SimpleFileVisitor<>() {
+            /** Another download's data may be private. */
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                boolean isOtherDownload =
+                        !isStagingFolder && folder.getFileName() != null && LeftFile.isUnfinished(folder);
+                return isOtherDownload ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 // Closing the map of a running download would release its lock.
