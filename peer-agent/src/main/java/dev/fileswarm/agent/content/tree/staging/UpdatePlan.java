@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ProgressCounter;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.EntryPair;
@@ -97,6 +98,7 @@ public final class UpdatePlan {
         UpdatePlanner planner = new UpdatePlanner(filter, target, former, rules);
         Walk walk = new Walk();
         Map<String, Integer> deletedFolders = new HashMap<>();
+        Volume volume = new Volume(index.isSingleFile() ? target.resolveSibling(".") : target);
         for (EntryPair pair : pairs()) {
             Path path = locate(pair);
             FileStatus status = walk.statusOf(pair, path);
@@ -111,7 +113,11 @@ public final class UpdatePlan {
             steps.add(step);
             describe(pair, step, found == null);
             if (pair.next() instanceof TreeEntry.File file) {
-                if (found != null && step == Step.KEEP) kept.add(file, found.recorded());
+                if (found != null && step == Step.KEEP) {
+                    kept.add(file, found.recorded());
+                    if (!found.hasModeOf(file) && !volume.hasFixedModes())
+                        edits.changed().add(file.path());
+                }
                 if (step == Step.LEAVE || step == Step.RECOMPILED) edited.set(file.number());
                 if (found != null && step == Step.WRITE && pair.former() == null && found.hasContentOf(file))
                     equalAddedFiles.add(path);

@@ -128,8 +128,10 @@ class WorkingCopiesTest {
         Files.writeString(annas.resolve("notes"), "by anna");
         Files.writeString(annas.resolve("new"), "by anna");
         Files.delete(annas.resolve("test/a"));
+        assertThat(annas.resolve("train/c").toFile().setExecutable(true)).isTrue();
 
-        assertThat(ok(get(anna, annas))).contains("changes to \"notes\"", "deletion of \"test/a\"", "added: \"new\"");
+        assertThat(ok(get(anna, annas)))
+                .contains("changes to \"notes\", \"train/c\"", "deletion of \"test/a\"", "added: \"new\"");
         assertThat(ok(push(anna, annas, "--if-current"))).doesNotContain("warning");
         ok(get(ben, bens));
 
