@@ -33,6 +33,7 @@ class InterruptedPushesTest extends SubscriberFixture {
         if (snapshot) Files.delete(source.resolve("lib/code"));
 
         recoverAfter(Duration.ZERO);
+        Files.writeString(source.resolve("lib/code"), "edited");
 
         assertDownloadable();
     }

@@ -135,16 +135,17 @@ public final class SharedTrees implements AutoCloseable {
         for (SharedTree tree : served) {
             if (tree.copy().missingSinceMillis() != 0 && cacheBudget.isShort()) tree.clearCache();
         }
-        SharedTree added = served.stream()
-                .filter(tree -> tree.folder().equals(copyFolder))
-                .findFirst()
-                .orElse(null);
+        SharedTree added = servedFrom(copyFolder).orElse(null);
         if (added == null) return CacheCoverage.NONE;
         if (afresh) added.clearCache();
         if (fileCount <= MAX_FILES_OF_AWAITED_FILL || cacheBudget.isZero()) return added.fillCache();
 
         Thread.ofPlatform().name("fill cache").daemon().start(added::fillCache);
         return CacheCoverage.FILLING;
+    }
+
+    private Optional<SharedTree> servedFrom(CopyFolder copyFolder) {
+        return served.stream().filter(tree -> tree.folder().equals(copyFolder)).findFirst();
     }
 
     PendingCopies pending() {
@@ -160,6 +161,7 @@ public final class SharedTrees implements AutoCloseable {
             store(entry.copy(), entry.folder());
             recorder.recordLate(entry);
         }
+        servedFrom(entry.folder()).ifPresent(SharedTree::fillCache);
     }
 
     /** Waits for {@link #confirm}, so that a matching copy is afterwards either gone or among the served ones. */
