@@ -436,7 +436,7 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     void recheckTrees() {
-        held.trees().recheck(/* evenIfNotDue= */ true);
+        held.trees().checks().recheck(/* evenIfNotDue= */ true);
     }
 
     void recheckFiles() {

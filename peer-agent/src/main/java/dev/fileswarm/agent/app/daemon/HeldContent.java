@@ -39,14 +39,14 @@ record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shar
     /** A name or id that means both an offer and a tree means the offer; a path means everything below it. */
     List<Share> withdraw(List<String> words) throws AgentException {
         List<String> ofOffers = words.stream()
-                .filter(word -> !trees.has(word) || shares.has(word))
+                .filter(word -> !trees.named().has(word) || shares.has(word))
                 .toList();
         List<String> ofTrees = words.stream()
-                .filter(word -> word.startsWith("/") || (trees.has(word) && !shares.has(word)))
+                .filter(word -> word.startsWith("/") || (trees.named().has(word) && !shares.has(word)))
                 .toList();
         List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers));
-        withdrawn.addAll(trees.withdraw(ofTrees));
-        if (withdrawn.isEmpty()) trees.requireNoSnapshot(ofTrees);
+        withdrawn.addAll(trees.named().withdraw(ofTrees));
+        if (withdrawn.isEmpty()) trees.named().requireNoSnapshot(ofTrees);
         return withdrawn;
     }
 
@@ -56,7 +56,9 @@ record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shar
      */
     void startChecks(Runnable checkFiles, Runnable recoverPushes, WriterCleanup cleanup, OpenParts opened) {
         repeat(opened.add(Timers.start("recheck shared files")), checkFiles);
-        repeat(opened.add(Timers.start("recheck shared trees")), () -> trees.recheck(/* evenIfNotDue= */ false));
+        repeat(
+                opened.add(Timers.start("recheck shared trees")),
+                () -> trees.checks().recheck(/* evenIfNotDue= */ false));
         Timers withTracker = opened.add(Timers.start("compare pushes with the tracker"));
         withTracker.after(FIRST_RECOVERY, recoverPushes);
         repeat(withTracker, () -> {

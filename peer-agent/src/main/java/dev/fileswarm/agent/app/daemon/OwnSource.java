@@ -28,14 +28,15 @@ record OwnSource(TrackerClient tracker, SharedTrees trees, PeerPool pool, Duplic
 
     @Override
     public Optional<SourceProblem> problemWith(Reference version) {
-        if (duplicate.isDetected() && trees.has(version.toString())) {
+        if (duplicate.isDetected() && trees.named().has(version.toString())) {
             return Optional.of(SourceProblem.of(
                     ErrorCode.DUPLICATE_IDENTITY,
                     DuplicateIdentity.problem(self.value()) + ": " + DuplicateIdentity.CAUSE,
                     DuplicateIdentity.cure(self.value()),
                     /* hidesCopies= */ true));
         }
-        return trees.changeSincePush(version.toString())
+        return trees.checks()
+                .changeSincePush(version.toString())
                 .map(change -> SourceProblem.of(
                         ErrorCode.FILE_CHANGED,
                         change + " since the push, and no other online machine holds all of " + version,

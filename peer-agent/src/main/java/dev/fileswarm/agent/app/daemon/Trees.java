@@ -106,7 +106,7 @@ record Trees(
 
     @Override
     public List<Share> changedCopies() {
-        return shared.changed();
+        return shared.checks().changed();
     }
 
     @Override

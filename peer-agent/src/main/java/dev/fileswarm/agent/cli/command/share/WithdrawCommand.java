@@ -9,7 +9,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.offer.StoredShares;
-import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.sharing.tree.share.NamedTrees;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -136,7 +136,7 @@ public final class WithdrawCommand extends Command {
 
     private List<Share> withdraw(List<String> named) throws IOException, AgentException, InterruptedException {
         agent().checkIfStopped(
-                        store -> StoredShares.requireOffered(store, SharedTrees.namingNoStoredTree(store, named)));
+                        store -> StoredShares.requireOffered(store, NamedTrees.namingNoStoredTree(store, named)));
         return agent().start().withdraw(named);
     }
 

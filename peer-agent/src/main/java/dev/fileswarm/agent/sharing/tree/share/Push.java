@@ -39,7 +39,6 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Push implements AutoCloseable {
     private final SharedTrees trees;
+    private final EarlierCopies earlierCopies;
     private final PushRequest request;
     private final PushTarget target;
     private final Path source;
@@ -81,23 +81,16 @@ final class Push implements AutoCloseable {
             AgentListener listener)
             throws IOException {
         this.trees = trees;
+        this.earlierCopies = new EarlierCopies(trees);
         this.request = request;
         this.target = target;
         this.source = source;
         this.salt = salt;
         this.listener = listener;
         this.progress = new HashingEvents(target.name().value(), listener);
-        this.previous = previousScan(trees, source);
+        this.previous = earlierCopies.previousScan(source);
         this.folder = trees.createFolder(salt.isPresent());
         this.patch = new PushPatch(patchBases, request, salt, folder, progress);
-    }
-
-    /** The hashes of the newest whole copy at a path, which spare reading the unchanged files. */
-    static @Nullable TreeMetadata previousScan(SharedTrees trees, Path source) {
-        return trees.at(source, copy -> copy.path().equals(source.toString()) && copy.heldChunks() == null).stream()
-                .max(Comparator.comparingLong(tree -> tree.copy().version()))
-                .map(tree -> tree.folder().metadata())
-                .orElse(null);
     }
 
     TreeMetadata metadata() {
@@ -136,7 +129,7 @@ final class Push implements AutoCloseable {
             throws AgentException, IOException, InterruptedException {
         long contents =
                 2L + (scan.cuts() == null ? 0 : 1) + (patchName.isPresent() ? 1 : 0); // index, body, cuts, patch
-        long added = trees.has(scan.id().toString()) ? 0 : Math.max(0, contents - replacedHoldings);
+        long added = trees.named().has(scan.id().toString()) ? 0 : Math.max(0, contents - replacedHoldings);
         quotas.check(added).forEach(this::warn);
     }
 
@@ -284,13 +277,13 @@ final class Push implements AutoCloseable {
     /** An existing version names the patch of its first push, whose copy this push may replace. */
     private void keepSignedPatch(ArtifactVersion version) throws IOException {
         folder.deletePatch();
-        Optional<PatchFile> signed = trees.patchOf(version.reference());
+        Optional<PatchFile> signed = earlierCopies.patchOf(version.reference());
         if (signed.isPresent()) folder.addPatch(signed.get());
     }
 
     /** The same for the cut list, which the scan of a training step does not make. Returns its id. */
     private @Nullable ContentId keepSignedCutList(ArtifactVersion version) throws IOException, InterruptedException {
-        MetadataSource signed = trees.cutListOf(version.reference()).orElse(null);
+        MetadataSource signed = earlierCopies.cutListOf(version.reference()).orElse(null);
         if (signed == null) return null;
         signed.copyTo(folder.metadata().cuts());
         return Files.exists(folder.metadata().cuts()) ? signed.content() : null;
@@ -311,7 +304,7 @@ final class Push implements AutoCloseable {
     /** Scans the source, and makes a durable copy of it in the home. */
     private ScanResult scanWithSnapshot(ScanOptions options) throws IOException, InterruptedException {
         Optional<SharedTree> earlier =
-                options.rehash() ? Optional.empty() : trees.newestSnapshot(target.name(), source);
+                options.rehash() ? Optional.empty() : earlierCopies.newestSnapshot(target.name(), source);
         try (SnapshotBase base = earlier.flatMap(SnapshotBase::open).orElse(null)) {
             SnapshotTarget snapshot = new SnapshotTarget(
                     folder.snapshot(), folder.snapshotIdentities(), base == null ? SnapshotTarget.Base.NONE : base);

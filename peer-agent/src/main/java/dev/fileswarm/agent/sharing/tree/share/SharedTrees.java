@@ -2,29 +2,18 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
-import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.event.Notice;
-import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
 import dev.fileswarm.agent.sharing.tree.work.PrivateFolders;
 import dev.fileswarm.agent.sharing.tree.work.WorkingCopies;
-import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.protocol.name.ArtifactName;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +60,18 @@ public final class SharedTrees implements AutoCloseable {
         recorder.catchUp(served, StoreFile.INDEXES.in(storeFolder));
     }
 
+    public CopyChecks checks() {
+        return new CopyChecks(this, notices);
+    }
+
+    public NamedTrees named() {
+        return new NamedTrees(this);
+    }
+
+    List<SharedTree> all() {
+        return List.copyOf(served);
+    }
+
     public WorkingCopies workingCopies() {
         return workingCopies;
     }
@@ -84,15 +85,6 @@ public final class SharedTrees implements AutoCloseable {
             if (isRival && other.folder().savedAt().compareTo(tree.folder().savedAt()) > 0) return true;
         }
         return false;
-    }
-
-    /** Returns the words of {@code withdraw} that name no copy, for a home whose agent is not running. */
-    public static List<String> namingNoStoredTree(Path storeFolder, List<String> words) throws IOException {
-        List<TreeCopy> copies = new ArrayList<>(StoredTrees.list(storeFolder));
-        for (CopyFolder folder : CopyFolder.list(storeFolder)) folder.pending().ifPresent(copies::add);
-        return words.stream()
-                .filter(word -> copies.stream().noneMatch(copy -> copy.isNamedBy(word)))
-                .toList();
     }
 
     private static Optional<TreeCopy> load(CopyFolder copyFolder) {
@@ -165,7 +157,7 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     /** Waits for {@link #confirm}, so that a matching copy is afterwards either gone or among the served ones. */
-    private List<TreeCopy> discardPending(Predicate<PendingCopies.Entry> condition) {
+    List<TreeCopy> discardPending(Predicate<PendingCopies.Entry> condition) {
         synchronized (pending) {
             return pending.discard(condition);
         }
@@ -197,32 +189,6 @@ public final class SharedTrees implements AutoCloseable {
             if (tree.root().equals(from) && tree.copy().artifact().equals(artifact))
                 replace(tree, tree.copy().movedTo(to));
         }
-    }
-
-    /** The snapshot most likely to have files of a push: the newest of an artifact of that name, or else of that path. */
-    Optional<SharedTree> newestSnapshot(ArtifactName name, Path path) {
-        Predicate<SharedTree> hasName = tree -> tree.copy().artifact().endsWith("/" + name.value());
-        return served.stream()
-                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.SNAPSHOT)
-                .filter(hasName.or(tree -> tree.copy().path().equals(path.toString())))
-                .max(Comparator.comparing(hasName::test)
-                        .thenComparingLong(tree -> tree.copy().version()));
-    }
-
-    /** The patch that a copy of this version has. */
-    Optional<PatchFile> patchOf(String reference) {
-        return served.stream()
-                .filter(tree -> tree.copy().reference().equals(reference))
-                .flatMap(tree -> tree.folder().patch().stream())
-                .findFirst();
-    }
-
-    /** The cut list that a copy of this version has. */
-    Optional<MetadataSource> cutListOf(String reference) {
-        return served.stream()
-                .filter(tree -> tree.copy().reference().equals(reference))
-                .flatMap(tree -> tree.metadata().stream().skip(1))
-                .findFirst();
     }
 
     /** Returns the private copies. */
@@ -272,71 +238,8 @@ public final class SharedTrees implements AutoCloseable {
                 .forEach(this::remove);
     }
 
-    /** Whether a word of {@code withdraw} names a copy. */
-    public boolean has(String word) {
-        return copies().anyMatch(copy -> copy.isNamedBy(word));
-    }
-
-    private Stream<TreeCopy> copies() {
-        return Stream.concat(
-                served.stream().map(SharedTree::copy),
-                pending.newestFirst().stream().map(PendingCopies.Entry::copy));
-    }
-
-    /**
-     * Stops serving the copies that the words name. Pushed and downloaded files are not touched. A snapshot is deleted, and
-     * may be the last copy of its version, so a path or a bare name leaves it alone.
-     */
-    public List<Share> withdraw(List<String> words) {
-        List<Share> withdrawn = new ArrayList<>();
-        discardPending(entry -> entry.copy().isWithdrawnBy(words)).forEach(copy -> withdrawn.add(shareOf(copy)));
-        for (SharedTree tree : served) {
-            TreeCopy copy = tree.copy();
-            if (!copy.isWithdrawnBy(words)) continue;
-            if (copy.origin() == TreeCopy.Origin.DOWNLOADED) withdrawals().add(copy.tree(), tree.realRoot());
-            remove(tree);
-            withdrawn.add(shareOf(copy));
-        }
-        return withdrawn;
-    }
-
     Withdrawals withdrawals() {
         return new Withdrawals(StoreFile.WITHDRAWN.in(storeFolder));
-    }
-
-    /** Returns the copies in which a changed file has been noticed. */
-    public List<Share> changed() {
-        return served.stream()
-                .filter(SharedTree::hasChanged)
-                .map(tree -> shareOf(tree.copy()))
-                .toList();
-    }
-
-    private static Share shareOf(TreeCopy copy) {
-        ContentId body = ContentId.parse(copy.body());
-        return new Share(
-                copy.reference(), copy.body(), body.sizeBytes(), body.layout().chunkCount(), copy.path());
-    }
-
-    /** Fails if the words name a snapshot, which {@link #withdraw} has left alone. */
-    public void requireNoSnapshot(List<String> words) throws AgentException {
-        for (TreeCopy copy : copies().toList()) {
-            if (words.stream().noneMatch(copy::isNamedBy)) continue;
-            throw ErrorCode.BAD_REFERENCE.exception(
-                    copy.reference() + " is served from a snapshot, which withdrawing deletes",
-                    "to confirm, name it as " + copy.reference() + ", or all its versions as " + copy.artifact());
-        }
-    }
-
-    /** Says what has happened to the files from which a version was pushed; empty if all are still served, or if it was not. */
-    public Optional<String> changeSincePush(String reference) {
-        return served.stream()
-                .filter(tree -> tree.copy().origin() != TreeCopy.Origin.DOWNLOADED
-                        && tree.copy().isNamedExactlyBy(reference))
-                .flatMap(tree -> tree.copy().missingSinceMillis() != 0
-                        ? Stream.of(tree.root() + " has disappeared")
-                        : tree.changedFile().map(file -> file + " in " + tree.root() + " has changed").stream())
-                .findFirst();
     }
 
     public int countPushed() {
@@ -361,43 +264,7 @@ public final class SharedTrees implements AutoCloseable {
         return Optional.empty();
     }
 
-    /**
-     * Looks for changed, missing and restored files. Call it periodically from a thread that may block.
-     *
-     * @param evenIfNotDue whether to check the files of a large tree too, which is otherwise done rarely
-     */
-    public void recheck(boolean evenIfNotDue) {
-        workingCopies.prune();
-        for (SharedTree tree : served) {
-            try {
-                if (trackPresence(tree)) tree.maintain(evenIfNotDue);
-            } catch (IOException | UncheckedIOException e) {
-                log.warn("cannot check {}: {}", tree.copy().reference(), e.toString());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
-        }
-    }
-
-    /** Records that the root of a copy has gone or come back. Returns whether it is there as before. */
-    private boolean trackPresence(SharedTree tree) throws IOException {
-        TreeCopy copy = tree.copy();
-        boolean isPresent = Files.exists(tree.root());
-        long nowMillis = System.currentTimeMillis();
-        if (copy.missingSinceMillis() == 0) {
-            if (isPresent) return true;
-            replace(tree, copy.missingSince(nowMillis));
-            tellPublisher(copy, "is gone from the disk (shared again if it comes back)", /* partly= */ false);
-        } else if (isPresent) {
-            replace(tree, copy.missingSince(0));
-        } else if (nowMillis - copy.missingSinceMillis() > FileCheck.KEEP_MISSING.toMillis()) {
-            remove(tree);
-        }
-        return false;
-    }
-
-    private synchronized void replace(SharedTree tree, TreeCopy changed) throws IOException {
+    synchronized void replace(SharedTree tree, TreeCopy changed) throws IOException {
         if (!served.contains(tree)) return;
         tree.folder().save(changed);
         stopServing(tree);
@@ -439,18 +306,7 @@ public final class SharedTrees implements AutoCloseable {
 
     private void heldChanged(SharedTree tree, @Nullable String changedPath) {
         library.announce(tree.content());
-        if (changedPath == null) return;
-        tellPublisher(
-                tree.copy(),
-                "has changed at " + changedPath
-                        + " (only its unchanged files are served; push it again to share it as it is now)",
-                /* partly= */ true);
-    }
-
-    /** Receivers may edit and delete their copies freely, so only the publisher is told. */
-    private void tellPublisher(TreeCopy copy, String why, boolean partly) {
-        if (copy.origin() == TreeCopy.Origin.DOWNLOADED) log.info("{} in {} {}", copy.reference(), copy.path(), why);
-        else notices.tell(new Notice.Unshared(copy.reference(), copy.path(), copy.body(), why, partly));
+        if (changedPath != null) checks().reportLoss(tree.copy(), changedPath);
     }
 
     @Override

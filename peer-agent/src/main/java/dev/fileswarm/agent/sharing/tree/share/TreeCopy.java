@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
 import dev.fileswarm.agent.sharing.tree.work.KnownVersion;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -127,6 +128,12 @@ public record TreeCopy(
     /** Such as {@code anna/model:v7}. */
     String reference() {
         return artifact + ":v" + version;
+    }
+
+    Share toShare() {
+        ContentId content = ContentId.parse(body);
+        return new Share(
+                reference(), body, content.sizeBytes(), content.layout().chunkCount(), path);
     }
 
     /** The chunks that can be served while no file has changed. */

@@ -110,7 +110,7 @@ public final class TreePublisher {
                     source,
                     FolderScans.options(request.exclude(), request.links()),
                     scratch.metadata(),
-                    Push.previousScan(trees, source),
+                    new EarlierCopies(trees).previousScan(source),
                     new HashingEvents(target.name().value(), listener));
             SignedVersion current = currentVersion(request);
             List<String> warnings = new ArrayList<>(PushWarnings.ofFiles(scan.summary(), isPrivate));

@@ -27,7 +27,7 @@ public final class TreeRemover {
     /** Removes a version or an artifact as {@link Removals#remove} does, and stops serving it. Returns its reference. */
     public String remove(Reference reference, boolean untag) throws AgentException, IOException {
         String removed = removals.remove(reference, untag).toString();
-        trees.withdraw(List.of(removed));
+        trees.named().withdraw(List.of(removed));
         return removed;
     }
 
