@@ -427,7 +427,7 @@ public final class Agent implements AgentService, AutoCloseable {
         opened.close();
     }
 
-    void recoverPushes(Instant now) {
+    synchronized void recoverPushes(Instant now) {
         if (standing.isOnline()) new PushRecovery(held.trees(), tracker.artifacts()).run(now);
     }
 

@@ -219,8 +219,9 @@ class TeamWorkTest {
             log("crashes in a push");
             download("", false);
             agents.tracker.intercept(request -> {
-                if (!request.getMethod().equals("POST") || !request.getTarget().endsWith("/versions")) return null;
-                agents.tracker.respond(request);
+                if (request.getMethod().equals("POST") && request.getTarget().endsWith("/versions"))
+                    agents.tracker.respond(request);
+                else if (!request.getTarget().endsWith("/versions/" + (latest.number() + 1))) return null;
                 return FakeTracker.problem(503, "store-unavailable", "Not now.");
             });
             failureOf(() -> trees().push(request(ARTIFACT), this::hear));
