@@ -22,6 +22,7 @@ import org.openqa.selenium.WebElement;
 class PageTest {
     private static final String FILM =
             "paula's <b>film 東京物語 – Директорская версия with a very long name (restored).mkv";
+    private static final String REVIEW = "<b>review.txt";
     private static final String ROW = "[role=row]";
 
     @TempDir
@@ -57,6 +58,7 @@ class PageTest {
             downloadPartOfArtifact();
             share();
             subscribe();
+            takeTurns();
             talk();
             assertThat(browser.consoleErrors()).isEmpty();
 
@@ -251,6 +253,99 @@ class PageTest {
         browser.click("main a", "Activity");
         browser.await(".activity li", "petes-notes.txt");
         checkLook("agent-activity");
+    }
+
+    /** Paula uses her page too. */
+    private void takeTurns() throws IOException {
+        Path petes = network.file("Reviews/" + REVIEW, 100, 5).getParent();
+        network.file("Reviews/draft.tmp", 100, 6);
+        pete.run("push", petes.toString(), "--readers", "paula", "--exclude", "*.tmp")
+                .expect(0);
+        String petesPage = browser.url().replaceFirst("#.*", "#/");
+        browser.open(petesPage + "browse/pete/Reviews");
+        browser.click("button", "Writers");
+        browser.await("dialog input[name=writer]").sendKeys("paula", Keys.ENTER);
+        browser.await("dialog button[aria-label='Remove paula']");
+
+        Path paulas = pushAsWriter();
+        browser.open(petesPage + "sharing?q=Reviews");
+        assertThat(browser.await(ROW, "0 files").getText()).contains("pete/Reviews:v1", "pete, paula", "v2");
+        updateAfterConflict(petes);
+        assertThat(petes.resolve(REVIEW)).hasContent("by paula");
+        pushPastLateConcern(petes, paulas);
+        keepPrivate(petes);
+    }
+
+    private Path pushAsWriter() throws IOException {
+        Path parent = network.folder("turns");
+        browser.open(paula.run("page", "--no-browser").expect(0).out().strip());
+        browser.click("nav a", "Settings");
+        browser.click(".download-folder");
+        pick(parent);
+        browser.confirm("Use this folder");
+        browser.await(".download-folder", parent.toString());
+        browser.open(browser.url().replaceFirst("#.*", "#/browse/pete/Reviews"));
+        browser.click("button", "Download v1");
+        browser.await("main", "On this machine");
+        Files.writeString(parent.resolve("Reviews/" + REVIEW), "by paula");
+        browser.click("nav a", "Sharing");
+        browser.click("button[aria-label='Push again pete/Reviews:v1']");
+        browser.await(".change-list", REVIEW);
+        browser.click("dialog button", "Push");
+        browser.await("dialog", "Pushed pete/Reviews:v2");
+        return parent.resolve("Reviews");
+    }
+
+    private void updateAfterConflict(Path petes) throws IOException {
+        Files.writeString(petes.resolve(REVIEW), "by pete");
+        browser.click("button", "Update");
+        browser.await("dialog [role=alert]", REVIEW);
+        browser.confirm("Done");
+        browser.await(ROW, "1 file");
+        browser.click("button", "Push again");
+        browser.await("dialog button", "Push anyway");
+        checkLook("agent-push-again");
+        browser.confirm("Cancel");
+
+        Files.move(petes.resolve(REVIEW), folder.resolve("set-aside"));
+        browser.click("button", "Update");
+        browser.await(".change-list", REVIEW);
+        browser.click("dialog button", "Update");
+        browser.await("dialog", "Updated to pete/Reviews:v2");
+        browser.confirm("Done");
+    }
+
+    private void pushPastLateConcern(Path petes, Path paulas) throws IOException {
+        Files.writeString(petes.resolve(REVIEW), "by both");
+        browser.click("button", "Push again");
+        assertThat(browser.await(".change-list", REVIEW).getText()).doesNotContain("draft.tmp");
+        Files.writeString(paulas.resolve("late.txt"), "late");
+        paula.run("push", paulas.toString(), "pete/Reviews").expect(0);
+        browser.click("dialog button", "Push");
+        browser.await("dialog [role=alert]", "late.txt");
+        browser.click("dialog button", "Push anyway");
+        assertThat(browser.await("dialog", "Pushed pete/Reviews:v4").getText()).doesNotContain("unavailable");
+        browser.confirm("Done");
+    }
+
+    private void keepPrivate(Path petes) {
+        browser.click("button", "Push a folder");
+        pick(petes);
+        browser.click("dialog button", "Choose this folder");
+        browser.await("dialog input[name=message]").sendKeys(Keys.ENTER);
+        browser.await("dialog", "Unchanged since pete/Reviews:v4");
+        browser.confirm("Done");
+
+        browser.click("button", "Offer files");
+        pick(petes);
+        browser.click("dialog button", "Offer this folder");
+        browser.await("dialog [role=alert]", "the private pete/Reviews");
+        browser.click("dialog button", "Offer anyway");
+        browser.await("dialog", "Offered 2 files");
+        browser.confirm("Done");
+        browser.click("button[aria-label='Stop sharing pete/Reviews:v4']");
+        browser.confirm("Stop sharing");
+        browser.awaitGone(ROW, "pete/Reviews");
     }
 
     /** Defers a failure, so that one run reports the faults of every view. */

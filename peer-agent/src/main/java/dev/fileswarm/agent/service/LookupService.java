@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.TagStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.tracker.artifact.Archive;
@@ -58,6 +59,8 @@ public interface LookupService {
             throws AgentException, IOException;
 
     List<Archive> archives(String owner, String name) throws AgentException, IOException;
+
+    TagStatus tag(String owner, String name, String tag) throws AgentException, IOException;
 
     /** Returns the first few artifacts with the name of a reference, as {@code OWNER/NAME}. Empty if the tracker cannot tell. */
     List<String> namesakes(String reference) throws AgentException, IOException;

@@ -10,4 +10,12 @@ import org.jspecify.annotations.NullMarked;
  * @param isComplete false if only a part of the tree was downloaded
  */
 @NullMarked
-public record ServedTree(String reference, String origin, String body, String path, boolean isComplete) {}
+public record ServedTree(String reference, String origin, String body, String path, boolean isComplete) {
+    public String artifact() {
+        return reference.substring(0, reference.lastIndexOf(":v"));
+    }
+
+    public long version() {
+        return Long.parseLong(reference.substring(reference.lastIndexOf(":v") + 2));
+    }
+}

@@ -52,8 +52,14 @@ public interface TreesService {
     /** Returns the private artifacts that have files at or below a path, as {@code OWNER/NAME}. */
     List<String> privateArtifactsAt(String path) throws AgentException, IOException;
 
+    /** Returns a warning for each private artifact whose files an offer of these paths would make public. */
+    List<String> offerConcerns(List<String> paths) throws AgentException, IOException;
+
     /** Returns the served copies in which the agent has noticed a changed file. */
     List<Share> changedCopies() throws AgentException, IOException;
+
+    /** Returns the {@link #changedCopies} that are no longer served in full, because no cache has the former bytes. */
+    List<Share> impairedCopies() throws AgentException, IOException;
 
     /** Finds the version that a reference names, and verifies its owner's signature. */
     ResolvedVersion resolve(String reference) throws AgentException, IOException, InterruptedException;

@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -134,16 +133,7 @@ record Monitor(
 
     @Override
     public List<ServedTree> servedTrees() throws IOException {
-        return StoredTrees.list(storeFolder).stream()
-                .filter(copy -> copy.missingSinceMillis() == 0)
-                .map(copy -> new ServedTree(
-                        copy.artifact() + ":v" + copy.version(),
-                        copy.origin().name().toLowerCase(Locale.ROOT),
-                        copy.body(),
-                        copy.path(),
-                        copy.include().isEmpty() && copy.exclude().isEmpty()))
-                .distinct()
-                .toList();
+        return StoredTrees.served(storeFolder);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
@@ -42,6 +43,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /** The agent's side of {@link TreesService}. */
@@ -102,6 +105,26 @@ record Trees(
         return Files.exists(Path.of(path))
                 ? publisher.privateFolders().at(Path.of(path).toRealPath())
                 : List.of();
+    }
+
+    @Override
+    public List<String> offerConcerns(List<String> paths) throws IOException {
+        Map<String, PathList.Builder> byArtifact = new TreeMap<>();
+        for (String path : paths) {
+            for (String artifact : privateArtifactsAt(path))
+                byArtifact
+                        .computeIfAbsent(artifact, _ -> new PathList.Builder())
+                        .add(path);
+        }
+        return byArtifact.entrySet().stream()
+                .map(entry -> "offering " + entry.getValue().build().names(PathList.MAX_NOTED)
+                        + " lets every machine read files of the private " + entry.getKey())
+                .toList();
+    }
+
+    @Override
+    public List<Share> impairedCopies() {
+        return shared.checks().impaired();
     }
 
     @Override

@@ -4,9 +4,13 @@ import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ServedTree;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.PushConsent;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
@@ -63,12 +67,25 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         }
     }
 
-    /** A folder or file to publish as {@code NAME[:TAG]}. Without readers, the artifact keeps those that it has. */
+    /** Absolute paths, and the concerns that the user has accepted. */
+    record Offer(List<String> paths, @Nullable List<String> accepted) {
+        Offer {
+            paths = List.copyOf(paths);
+        }
+    }
+
+    /**
+     * A folder or file to publish as {@code [OWNER/]NAME[:TAG]}. Without readers, the artifact keeps those that it has.
+     *
+     * @param accepted the concerns that the user has accepted; any other stops the push
+     */
     record Push(
             String path,
             String name,
             String message,
-            @Nullable List<String> readers) {
+            @Nullable List<String> readers,
+            @Nullable PushOptions options,
+            @Nullable List<String> accepted) {
         Push {
             Objects.requireNonNull(path);
             Objects.requireNonNull(name);
@@ -78,7 +95,12 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
 
     void addTo(PageApi api) {
         api.query("served", this::served);
-        api.stream("offers", Selection.class, (selection, events, _) -> offer(selection.paths(), events::accept));
+        api.stream("offers", Offer.class, (offer, events, _) -> offer(offer, events::accept));
+        api.stream(
+                "pushes/preview",
+                Push.class,
+                (push, events, _) ->
+                        agent.trees().previewPush(requestFor(push), push.readers() != null, events::accept));
         api.stream("pushes", Push.class, (push, events, _) -> push(push, events::accept));
         api.call(
                 "withdrawals",
@@ -94,29 +116,55 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         return served;
     }
 
-    private OfferReport offer(List<String> paths, AgentListener listener)
+    private OfferReport offer(Offer offer, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
+        List<String> paths = offer.paths();
         for (String path : paths) guard.requireReadable(FolderListing.absolute(path));
+        List<String> concerns = new ArrayList<>(agent.trees().offerConcerns(paths));
+        if (offer.accepted() != null) concerns.removeAll(offer.accepted());
+        concerns.forEach(concern -> listener.on(new AgentEvent.Warning(concern)));
+        if (!concerns.isEmpty())
+            throw ErrorCode.NOT_CONFIRMED.exception("nothing was offered", "confirm, or choose other files");
         return agent.offer(new OfferRequest(paths, null, null, /* sha1= */ false, /* watch= */ false), listener);
     }
 
     private PushReport push(Push push, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        Path path = FolderListing.absolute(push.path());
-        guard.requireReadable(path);
-        PushRequest request = new PushRequest(
-                path.toString(),
-                push.name(),
-                push.message(),
-                List.of(),
-                LinkPolicy.INSIDE_ONLY,
-                /* snapshot= */ false,
-                /* rehash= */ false);
+        PushRequest request = requestFor(push);
         if (push.readers() != null
                 && agent.readers().replace(push.name(), push.readers()).hadPublicVersions()) {
             listener.on(new AgentEvent.Note(
                     "The artifact is private now. Its earlier versions, and files unchanged since, were public."));
         }
         return agent.trees().push(request, listener);
+    }
+
+    private PushRequest requestFor(Push push) throws AgentException, IOException {
+        Path path = FolderListing.absolute(push.path());
+        guard.requireReadable(path);
+        PushOptions options = Objects.requireNonNullElse(push.options(), PushOptions.DEFAULT);
+        requireChosenBefore(options.links(), path);
+        return new PushRequest(
+                        path.toString(),
+                        push.name(),
+                        push.message(),
+                        options.exclude(),
+                        options.links(),
+                        options.snapshot(),
+                        /* rehash= */ false)
+                .with(new PushConsent(
+                        /* named= */ true,
+                        /* ifCurrent= */ false,
+                        Objects.requireNonNullElse(push.accepted(), List.of())));
+    }
+
+    /** The guard does not see where a folder's links lead, so only a command can allow links that leave it. */
+    private void requireChosenBefore(LinkPolicy links, Path path) throws AgentException, IOException {
+        if (links == LinkPolicy.INSIDE_ONLY) return;
+        for (FolderStatus folder : agent.trees().foldersAt(path.toString())) {
+            if (folder.lastPush() != null && folder.lastPush().links() == links) return;
+        }
+        throw ErrorCode.NOT_PERMITTED.exception(
+                "the page cannot change how the links in " + path + " are pushed", "use the command line");
     }
 }

@@ -70,6 +70,7 @@ public final class WebPage implements Extension {
         new BrowseRoutes(agent, monitor, new CopyCounts(monitor::completeCopies, Clock.system())).addTo(api);
         new TransferRoutes(agent, monitor, guard).addTo(api);
         new SharingRoutes(agent, monitor, guard).addTo(api);
+        new FolderRoutes(agent, monitor, guard).addTo(api);
         new SubscriptionRoutes(agent.subscriptions(), guard).addTo(api);
         new PeopleRoutes(agent.people(), monitor).addTo(api);
     }

@@ -21,5 +21,9 @@ public record FolderStatus(
         boolean isPrivate,
         @Nullable PushOptions lastPush) {
     /** The version of the paths that the patterns select, or of all if there are none. The folder stands for {@code path} in it, which is empty for the root. */
-    public record Part(long version, String tree, String path, List<String> include, List<String> exclude) {}
+    public record Part(long version, String tree, String path, List<String> include, List<String> exclude) {
+        public boolean coversFolder() {
+            return include.isEmpty() && exclude.isEmpty();
+        }
+    }
 }

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.artifact.ArtifactFinder;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.TagStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
@@ -232,6 +233,12 @@ public final class TrackerLookups implements LookupService {
     @Override
     public List<Archive> archives(String owner, String name) throws AgentException, IOException {
         return tracker.read(client -> client.rollouts().archives(new PeerName(owner), new ArtifactName(name)));
+    }
+
+    @Override
+    public TagStatus tag(String owner, String name, String tag) throws AgentException, IOException {
+        return tracker.read(client ->
+                new TagLookup(client, new PeerName(owner), new ArtifactName(name)).status(new Reference.Tag(tag)));
     }
 
     @Override

@@ -6,8 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.people.ChatMessage;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +71,52 @@ class PageDataTest {
                             false));
 
             await().untilAsserted(() -> assertThat(into.resolve("docs/notes")).hasContent("second"));
+        }
+    }
+
+    @Test
+    void an_update_takes_each_part_to_the_previewed_version_unless_one_has_a_conflict() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        Path copy = folder.resolve("copy");
+        for (String name : List.of("a", "b", "c")) Files.writeString(source.resolve(name), "first");
+        ArtifactVersion first = agents.push(source, "docs:draft").version();
+        for (String name : List.of("a", "b")) {
+            TreeRequest part = TreeRequest.of(first, List.of(name), List.of(), /* outsideLinks= */ false)
+                    .chosenBy(Reference.parse("docs:draft"), /* released= */ false);
+            agents.agent("bob")
+                    .fetch(
+                            new FetchRequest.Tree(
+                                    first.body(),
+                                    part,
+                                    new FetchTarget(folder, "copy", /* force= */ false),
+                                    FetchOptions.DEFAULT),
+                            _ -> {});
+        }
+        for (String name : List.of("a", "b", "c")) Files.writeString(source.resolve(name), "second");
+        agents.push(source, "docs:draft");
+        Map<String, Object> update = Map.of("path", copy.toString(), "artifact", "anna/docs", "version", 2);
+
+        try (OpenPage page = open("bob")) {
+            Files.writeString(copy.resolve("b"), "mine");
+            assertThat(page.get("folders").at("/0/edited").isNumber()).isFalse();
+            assertThat(page.get("folders/edits").at("/0/edited").asLong()).isOne();
+            assertThat(page.post("updates", update).path("message").asString()).endsWith("\"b\"");
+            assertThat(copy.resolve("a")).hasContent("first");
+
+            Files.delete(copy.resolve("b"));
+            page.post("updates", update);
+            assertThat(copy.resolve("a")).hasContent("second");
+            assertThat(copy.resolve("b")).hasContent("second");
+            assertThat(copy.resolve("c")).doesNotExist();
+            assertThat(page.get("folders").at("/0/workingCopy/tag").asString()).isEqualTo("draft");
+
+            PushOptions following = new PushOptions(List.of(), LinkPolicy.FOLLOW, /* snapshot= */ false);
+            assertThat(page.post(
+                                    "pushes",
+                                    Map.of("path", copy.toString(), "name", "own", "message", "", "options", following))
+                            .path("message")
+                            .asString())
+                    .contains("cannot change how the links");
         }
     }
 

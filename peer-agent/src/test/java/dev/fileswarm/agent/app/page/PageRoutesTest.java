@@ -151,6 +151,8 @@ class PageRoutesTest {
                         page.post(
                                 "offers",
                                 Map.of("paths", List.of(link.resolve("key").toString()))),
+                        page.post("updates", Map.of("path", home.toString(), "artifact", "anna/all")),
+                        page.post("pushes/preview", Map.of("path", folder.toString(), "name", "all", "message", "")),
                         page.post("pushes", Map.of("path", folder.toString(), "name", "all", "message", ""))))
                 .extracting(failure -> failure.path("code").asString())
                 .containsOnly("not-permitted");

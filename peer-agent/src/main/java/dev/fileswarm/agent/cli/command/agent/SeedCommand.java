@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -59,6 +60,7 @@ public final class SeedCommand extends AgentCommand {
     @Override
     protected void started(Agent agent) throws AgentException, IOException, InterruptedException {
         OfferRequest request = new OfferRequest(List.of(seeded.toString()), null, null, false, true);
+        new Confirmation(invocation()).beforeOffer(agent.trees(), request.paths());
         OfferReport report = agent.offer(request, new AgentReporter(output()));
         say("seeding " + seeded + ": " + Count.of(report.offered() + report.alreadyOffered(), "file")
                 + output().wording(", watching for changes", ", and what comes to it"));

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -94,6 +95,7 @@ public final class OfferCommand extends Command {
 
     private OfferReport offer(AgentService agent, OfferRequest request)
             throws IOException, AgentException, InterruptedException {
+        new Confirmation(invocation()).beforeOffer(agent.trees(), request.paths());
         // A user who chooses the chunks wants to see their numbers.
         OfferSummary summary = new OfferSummary(output(), verbose || chunks != null || chunkSize != null);
         AgentListener printer = output().isForPerson() ? summary : new AgentReporter(output());

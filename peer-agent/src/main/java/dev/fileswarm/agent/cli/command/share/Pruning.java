@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -53,7 +54,7 @@ public final class Pruning {
     /** Shows what will go, and removes it unless the user declines. */
     public void run(boolean isConfirmed) throws AgentException, IOException, InterruptedException {
         List<OldVersion> planned = printPlan();
-        if (!planned.isEmpty() && !isConfirmed) RemovalQuestion.ask(invocation, describe(planned));
+        if (!planned.isEmpty() && !isConfirmed) new Confirmation(invocation).beforeRemoval(describe(planned));
         printResult(planned.isEmpty() ? planned : remove(planned), /* dryRun= */ false);
     }
 

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -10,8 +11,6 @@ import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,9 +22,8 @@ final class PushQuestion {
     /** A script is only warned. */
     static PushReport push(Invocation invocation, TreesService trees, PushRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
-        if (!invocation.surroundings().answers().isPerson()
-                || invocation.output().isJson()
-                || invocation.isJob()) return trees.push(request, listener);
+        Confirmation confirmation = new Confirmation(invocation);
+        if (!confirmation.isInteractive()) return trees.push(request, listener);
         List<String> shown = new CopyOnWriteArrayList<>();
         AgentListener recording = event -> {
             if (event instanceof AgentEvent.Warning warning) shown.add(warning.text());
@@ -35,18 +33,8 @@ final class PushQuestion {
             try {
                 return trees.push(request.with(request.consent().accepting(shown)), recording);
             } catch (AgentException e) {
-                if (!e.is(ErrorCode.NOT_CONFIRMED) || !confirms(invocation)) throw e;
+                if (!e.is(ErrorCode.NOT_CONFIRMED) || !confirmation.ask("Push anyway?")) throw e;
             }
         }
-    }
-
-    private static boolean confirms(Invocation invocation) {
-        invocation.output().progress("");
-        String answer = invocation
-                .surroundings()
-                .answers()
-                .ask(invocation.output().question("Push anyway? [y/N] "))
-                .orElse("");
-        return Set.of("y", "yes").contains(answer.toLowerCase(Locale.ROOT));
     }
 }

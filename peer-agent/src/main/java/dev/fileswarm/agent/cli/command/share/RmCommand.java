@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
@@ -102,7 +103,7 @@ public final class RmCommand extends Command {
         boolean mayBeMistaken = !yes && surroundings().answers().isPerson() && isOffered();
         List<String> tags = isVersion || mayBeMistaken ? tagsOf(parsed) : List.of();
         boolean willBeRefused = !tags.isEmpty() && !force;
-        if (!willBeRefused && !yes) RemovalQuestion.ask(invocation(), parsed + extent);
+        if (!willBeRefused && !yes) new Confirmation(invocation()).beforeRemoval(parsed + extent);
         String removed = agent().call(agent -> agent.trees().remove(parsed.toString(), force));
         if (!tags.isEmpty()) {
             output().note(Advice.of("also removed its tags: " + String.join(", ", tags) + "; to set one again: ")

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** Lists what this peer serves. */
@@ -31,32 +32,37 @@ public final class SharesCommand extends Command {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<ServedItem> items = ServedItem.all(invocation());
         List<Share> changed = agent().read(agent -> agent.trees().changedCopies(), _ -> List.of());
+        FolderTable folders = output().isPipedText() ? FolderTable.EMPTY : FolderTable.survey(invocation());
+        boolean showsFolders = output().isForPerson() && !folders.isEmpty();
         Table table = new Table(output(), "share", "NAME", "KIND", "SIZE", "PATH").optional("SIZE");
         for (ServedItem item : items) {
+            if (showsFolders && folders.covers(item)) continue;
             boolean isChanged = changed.stream()
                     .anyMatch(copy ->
                             copy.name().equals(item.name()) && copy.path().equals(item.path()));
-            Map<String, Object> fields = new LinkedHashMap<>();
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             fields.put("kind", item.kind().label());
             fields.put("name", item.name());
             fields.put("content", item.content());
             fields.put("size", item.sizeBytes());
             fields.put("path", item.path());
             fields.put("changed", isChanged);
-            String kind = item.kind().label();
-            table.add(
-                    fields,
-                    item.name(),
-                    isChanged ? output().wording("changed", kind) : kind,
-                    Sizes.of(item.sizeBytes()),
-                    item.path());
+            fields.putAll(folders.fieldsOf(item));
+            table.add(fields, item.name(), item.kind().label(), Sizes.of(item.sizeBytes()), item.path());
         }
-        table.print("nothing is shared");
-        if (!changed.isEmpty() && output().isForPerson())
-            output().note("a changed copy serves only its unchanged files; push or get it again");
+        if (table.size() > 0 || !showsFolders) table.print("nothing is shared");
+        if (showsFolders) {
+            if (table.size() > 0) output().line("");
+            folders.print(output(), impairedAmong(changed));
+        }
         boolean isServing = agent().isRunning();
         if (!isServing && !items.isEmpty()) output().note("the agent is not running, so nothing is served right now");
         output().result(Map.of("count", items.size(), "serving", isServing));
         return ExitStatus.OK;
+    }
+
+    private List<Share> impairedAmong(List<Share> changed) throws IOException, AgentException, InterruptedException {
+        if (changed.isEmpty() || FolderTable.hasEarlierAgent(invocation())) return changed;
+        return agent().read(agent -> agent.trees().impairedCopies(), _ -> List.of());
     }
 }

@@ -67,6 +67,14 @@ public record CopyChecks(SharedTrees trees, AgentLog notices) {
                 .toList();
     }
 
+    /** The changed copies that have lost chunks. */
+    public List<Share> impaired() {
+        return trees.all().stream()
+                .filter(tree -> tree.changedFile().isPresent())
+                .map(tree -> tree.copy().toShare())
+                .toList();
+    }
+
     /** Says what has happened to the files from which a version was pushed; empty if all are still served, or if it was not. */
     public Optional<String> changeSincePush(String reference) {
         return trees.all().stream()

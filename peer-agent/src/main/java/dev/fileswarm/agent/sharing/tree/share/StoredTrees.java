@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.service.ServedTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -19,6 +21,20 @@ public final class StoredTrees {
     /** Returns every copy whose record can be read. */
     public static List<TreeCopy> list(Path storeFolder) throws IOException {
         return recorded(storeFolder).stream().flatMap(StoredTrees::load).toList();
+    }
+
+    /** Returns the copies whose paths exist. Several parts of a version in one folder are one copy. */
+    public static List<ServedTree> served(Path storeFolder) throws IOException {
+        return list(storeFolder).stream()
+                .filter(copy -> copy.missingSinceMillis() == 0)
+                .map(copy -> new ServedTree(
+                        copy.reference(),
+                        copy.origin().name().toLowerCase(Locale.ROOT),
+                        copy.body(),
+                        copy.path(),
+                        copy.include().isEmpty() && copy.exclude().isEmpty()))
+                .distinct()
+                .toList();
     }
 
     /** Returns the folders of an artifact's snapshots, by version number. */

@@ -15,6 +15,7 @@ import { HeldContents, LocalState } from '/page/browse/local-state.js';
 import { ShareButtons } from '/page/browse/share.js';
 import { startDownloads } from '/page/browse/start.js';
 import { Tree } from '/page/browse/tree.js';
+import { WritersDialog } from '/page/browse/writers.js';
 import { SubscribeDialog } from '/page/sharing/subscriptions.js';
 import { ActionButton, Name, Pending } from '/page/widgets.js';
 
@@ -28,6 +29,7 @@ export function ArtifactView({ owner, name }) {
   const agent = useAgent();
   const { params } = useRoute();
   const [isSubscribing, setSubscribing] = useState(false);
+  const [showsWriters, setShowsWriters] = useState(false);
   const artifact = `${owner}/${name}`;
   const { data, error } = usePoll((signal) => post('artifact', artifact, { signal }), INTERVAL_MILLIS, [artifact]);
   const header = html`<${ViewHeader} title=${artifact} crumbs=${CRUMBS} />`;
@@ -60,6 +62,7 @@ export function ArtifactView({ owner, name }) {
       badge=${html`<${LocalState} content=${version.body} />`}
     >
       <${ShareButtons} item=${item} />
+      ${version.owner.toLowerCase() === agent.status.name.toLowerCase() && html`<button type="button" onClick=${() => setShowsWriters(true)}>Writers</button>`}
       <button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>
       <${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>
     <//>
@@ -80,6 +83,7 @@ export function ArtifactView({ owner, name }) {
       folder=${params.get('path') ?? ''}
       linkTo=${(/** @type {string} */ path) => linkTo(version, { path })}
     />`}
+    ${showsWriters && html`<${WritersDialog} artifact=${artifact} onClose=${() => setShowsWriters(false)} />`}
     ${isSubscribing && html`<${SubscribeDialog} reference=${artifact} onClose=${() => setSubscribing(false)} />`}
   <//>`;
 }

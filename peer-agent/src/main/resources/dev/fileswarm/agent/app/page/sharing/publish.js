@@ -5,17 +5,28 @@ import { Dialog } from '/kit/dialog.js';
 import { count, size } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
+import { post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Picker } from '/page/picker.js';
 import { TaskDialog } from '/page/sharing/task.js';
 
-/** @import { Version } from '/page/agent/types.js' */
+/** @import { PushOptions, Version, WorkingCopy } from '/page/agent/types.js' */
+
+/** @type {PushOptions} */
+const DEFAULT_OPTIONS = { exclude: [], links: 'INSIDE_ONLY', snapshot: false };
+
+/**
+ * The edits that the publisher's cache does not make up for, by its coverage.
+ *
+ * @type {Record<string, string>}
+ */
+const RISKY_EDITS = { SMALL_FILES: 'a file of 1 MiB or more', NONE: 'the folder' };
 
 /** @param {{onClose: () => void}} props */
 export function OfferDialog({ onClose }) {
   const { downloadFolder } = useAgent();
   const [paths, setPaths] = useState(/** @type {?string[]} */ (null));
-  if (paths) return html`<${TaskDialog} title="Offer files" route="offers" request=${{ paths }} outcome=${offerOutcome} onClose=${onClose} />`;
+  if (paths) return html`<${TaskDialog} title="Offer files" route="offers" anyway="Offer anyway" request=${{ paths }} outcome=${offerOutcome} onClose=${onClose} />`;
   return html`<${Picker} title="Offer files" start=${downloadFolder} action="Offer" withFiles onChoose=${setPaths} onClose=${onClose} />`;
 }
 
@@ -31,6 +42,8 @@ function offerOutcome({ offered, alreadyOffered, refused }) {
 export function PushDialog({ onClose }) {
   const { downloadFolder } = useAgent();
   const [request, setRequest] = useState({ path: '', name: '', message: '', readers: '' });
+  const [own, setOwn] = useState(/** @type {?WorkingCopy} */ (null));
+  const [options, setOptions] = useState(DEFAULT_OPTIONS);
   const [isStarted, setStarted] = useState(false);
   const [nameProblem, setNameProblem] = useState('');
 
@@ -40,28 +53,76 @@ export function PushDialog({ onClose }) {
     setStarted(false);
   }
 
+  /** @param {string[]} paths */
+  async function choose([path]) {
+    /** @type {WorkingCopy[]} */
+    const copies = (await post('folders/at', path)).filter(isRoot);
+    const copy = copies.find((candidate) => candidate.isPrivate) ?? copies.at(0);
+    setOwn(copy ?? null);
+    setOptions(copy?.lastPush ?? DEFAULT_OPTIONS);
+    setRequest({ ...request, path, name: copy ? targetOf(copy) : suggestName(path) });
+  }
+
   if (isStarted) {
     const readers = request.readers.trim() ? request.readers.trim().split(/[\s,]+/) : null;
-    return html`<${TaskDialog} title="Push a folder" route="pushes" request=${{ ...request, readers }} outcome=${pushOutcome} onBadName=${askAgain} onClose=${onClose} />`;
+    const push = { ...request, readers, options: { ...options, exclude: options.exclude.filter(Boolean) } };
+    return html`<${PushTask} title="Push a folder" request=${push} onBadName=${askAgain} onClose=${onClose} />`;
   }
   if (!request.path) {
-    const choose = (/** @type {string[]} */ [path]) => setRequest({ ...request, path, name: suggestName(path) });
     return html`<${Picker} title="Push a folder" start=${downloadFolder} action="Choose" onChoose=${choose} onClose=${onClose} />`;
   }
   const edit = (/** @type {any} */ { target }) => setRequest({ ...request, [target.name]: target.value });
+  const editExclude = (/** @type {any} */ { target }) => setOptions({ ...options, exclude: target.value.split('\n') });
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Push</button>`;
   return html`<${Dialog} title="Push a folder" onClose=${onClose} onSubmit=${() => setStarted(true)} actions=${actions}>
     <p class="wrap">Publishes <bdi class="mono">${request.path}</bdi> as the next version of an artifact. Hidden files are included.</p>
     <label class="field">Name, or name:tag <input name="name" required spellcheck=${false} value=${request.name} onInput=${edit} /></label>
+    ${own && html`<p class="muted wrap">This folder is a copy of ${own.isPrivate && 'the private '}${own.artifact}. ${describeOptions({ ...options, exclude: [] })}</p>`}
     ${nameProblem && html`<${Notice} tone="danger"><span class="wrap">${nameProblem}</span><//>`}
     <label class="field">Message (optional) <input name="message" value=${request.message} onInput=${edit} /></label>
+    <label class="field">Leave out (optional, one pattern a line) <textarea name="exclude" rows="2" spellcheck=${false} value=${options.exclude.join('\n')} onInput=${editExclude} /></label>
     <label class="field">Readers (optional) <input name="readers" placeholder="@gpu, ben" spellcheck=${false} value=${request.readers} onInput=${edit} /></label>
-    <p class="muted">Naming readers makes the artifact private for good, and replaces those that it has. An artifact without readers is open to every machine.</p>
+    <p class="muted">Naming readers makes the artifact private for good, and replaces those that it has. If you name none, an artifact keeps its readers, and a new one is open to every machine.</p>
   <//>`;
 }
 
-/** @param {{version: Version, created: boolean, warning: ?string, summary: Record<'likelySecrets' | 'restricted' | 'incomplete', {count: number, paths: string[]}>}} report */
-function pushOutcome({ version, created, warning, summary: { likelySecrets, restricted, incomplete } }) {
+/** @param {{title: string, request: {options: ?PushOptions}, onBadName?: (reason: string) => void, onClose: () => void}} props */
+export function PushTask(props) {
+  const outcome = (/** @type {any} */ report) => pushOutcome(report, props.request.options ?? DEFAULT_OPTIONS);
+  return html`<${TaskDialog} ...${props} route="pushes" anyway="Push anyway" outcome=${outcome} />`;
+}
+
+/**
+ * A download of a path inside an artifact must not replace the whole artifact.
+ *
+ * @param {WorkingCopy} copy
+ */
+export function isRoot({ parts }) {
+  return parts.every((part) => part.path === '');
+}
+
+/** @param {WorkingCopy} copy */
+export function targetOf({ artifact, tag }) {
+  return tag === 'latest' ? artifact : `${artifact}:${tag}`;
+}
+
+/** @param {PushOptions} options */
+export function describeOptions({ exclude, links, snapshot }) {
+  const effects = [
+    exclude.length > 0 && `leaves out ${exclude.join(', ')}`,
+    links === 'FOLLOW' && 'follows links',
+    links === 'KEEP_OUTSIDE' && 'keeps links that leave the folder',
+    snapshot && 'makes a snapshot',
+  ].filter(Boolean);
+  return effects.length > 0 ? `Like the last push, this one ${effects.join(' and ')}.` : '';
+}
+
+/**
+ * @param {{version: Version, created: boolean, cached: string, warning: ?string,
+ *   summary: Record<'likelySecrets' | 'restricted' | 'incomplete', {count: number, paths: string[]}>}} report
+ * @param {PushOptions} options
+ */
+function pushOutcome({ version, created, cached, warning, summary: { likelySecrets, restricted, incomplete } }, { snapshot }) {
   const secretCount = likelySecrets.count + restricted.count;
   const reference = `${version.owner}/${version.name}:v${version.number}`;
   return html`
@@ -69,6 +130,7 @@ function pushOutcome({ version, created, warning, summary: { likelySecrets, rest
       ${count(version.files, 'file')}, ${size(version.size)}. ${version.attributes.private ? 'Only its readers can' : 'Other machines'} get it with this command.
     <//>
     <${Command} text=${`fileswarm get ${reference}`} />
+    ${!snapshot && RISKY_EDITS[cached] && html`<p class="muted">Editing ${RISKY_EDITS[cached]} can make this version unavailable from this machine.</p>`}
     ${warning && html`<${Notice} tone="warning"><span class="wrap">${warning}</span><//>`}
     ${incomplete.count > 0 &&
     html`<${Notice} tone="warning" title="These files look incomplete"><span class="wrap">${incomplete.paths.join(', ')}</span><//>`}

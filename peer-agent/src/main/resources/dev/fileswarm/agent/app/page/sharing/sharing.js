@@ -14,16 +14,18 @@ import { post } from '/page/agent/api.js';
 import { useServed } from '/page/agent/lists.js';
 import { useAgent } from '/page/agent/state.js';
 import { ShareButtons } from '/page/browse/share.js';
+import { Folders } from '/page/sharing/folders.js';
 import { OfferDialog, PushDialog } from '/page/sharing/publish.js';
 import { Subscriptions } from '/page/sharing/subscriptions.js';
 import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
 
 /** @import { Served } from '/page/agent/types.js' */
 
+const MAX_NAMED = 5;
+
+/** @type {Record<string, {label: string, tone: string}>} */
 const ORIGINS = {
   offered: { label: 'Offered', tone: 'accent' },
-  pushed: { label: 'Pushed', tone: 'accent' },
-  snapshot: { label: 'Snapshot', tone: 'accent' },
   downloaded: { label: 'Downloaded', tone: 'neutral' },
 };
 
@@ -74,16 +76,18 @@ function Shared({ items, reload }) {
   const { hasGateway, gatewayCacheBytes } = useAgent();
   const query = useRoute().params.get('q') ?? '';
   const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
+  const copies = useMemo(() => items.filter((item) => item.isTree), [items]);
   const rows = useMemo(() => {
     const matches = matcher(query);
-    return items.filter((item) => matches(`${item.name} ${item.path}`));
+    return items.filter((item) => !item.isTree && matches(`${item.name} ${item.path}`));
   }, [items, query]);
   const chosen = useMemo(() => rows.filter((item) => selected.has(keyOf(item))), [rows, selected]);
 
   /** @param {Served[]} withdrawn */
   async function stopSharing(withdrawn) {
     if (!(await confirmWithdrawal(withdrawn, items))) return;
-    const stopped = await post('withdrawals', { paths: withdrawn.map((item) => (item.origin === 'snapshot' ? item.name : item.path)) });
+    const paths = new Set(withdrawn.map((item) => (item.origin === 'snapshot' ? item.name : item.path)));
+    const stopped = await post('withdrawals', { paths: [...paths] });
     toast(`Stopped sharing ${count(stopped, 'item')}.`);
     setSelected(new Set());
     reload();
@@ -96,9 +100,11 @@ function Shared({ items, reload }) {
       <${SearchField} label="Search shared files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
       ${chosen.length > 0 && html`<${ActionButton} icon="close" action=${() => stopSharing(chosen)}>Stop sharing ${chosen.length} selected<//>`}
     </div>
-    <${Card} flush>
+    ${copies.length > 0 && html`<${Folders} copies=${copies} query=${query} reload=${reload} stopSharing=${stopSharing} />`}
+    ${(rows.length > 0 || copies.length === 0) &&
+    html`<${Card} title="Files" flush>
       <${Table}
-        label="Shared files and artifacts"
+        label="Shared files"
         rows=${rows}
         rowKey=${keyOf}
         rowName=${(/** @type {Served} */ item) => item.name}
@@ -112,7 +118,7 @@ function Shared({ items, reload }) {
               Push a folder to publish it with versions, or offer single files. What you download is shared too.
             <//>`}
       />
-    <//>
+    <//>`}
   `;
 }
 
@@ -128,7 +134,7 @@ function confirmWithdrawal(withdrawn, all) {
     (item) => !named.has(item) && item.origin !== 'snapshot' && folders.some((folder) => `${item.path}/`.startsWith(folder)),
   );
   const sentences = [
-    withdrawn.length === 1 && `Machines will no longer get ${withdrawn[0].name} from this machine.`,
+    withdrawn.length <= MAX_NAMED && `Machines will no longer get ${withdrawn.map((item) => item.name).join(', ')} from this machine.`,
     below.length > 0 && `This includes ${count(below.length, 'other item')} in the same folder.`,
     withdrawn.some((item) => item.origin === 'snapshot')
       ? 'A snapshot is deleted, and may be the last copy of its version.'
@@ -152,7 +158,7 @@ function columnsFor(stopSharing) {
       key: 'name',
       label: 'Name',
       sort: (item) => item.name,
-      render: (item) => html`<${Name} icon=${item.isTree ? 'package' : 'file'} text=${item.name} to=${item.isTree ? linkTo(item) : undefined} />`,
+      render: (item) => html`<${Name} icon="file" text=${item.name} />`,
     },
     {
       key: 'origin',
@@ -161,7 +167,7 @@ function columnsFor(stopSharing) {
       sort: (item) => item.origin,
       render: ({ origin }) => html`<${Badge} tone=${ORIGINS[origin].tone}>${ORIGINS[origin].label}<//>`,
     },
-    { key: 'size', label: 'Size', width: '9.5rem', align: 'end', sort: (item) => item.size, render: (item) => (item.isComplete ? '' : 'Part of ') + size(item.size) },
+    { key: 'size', label: 'Size', width: '9.5rem', align: 'end', sort: (item) => item.size, render: (item) => size(item.size) },
     { key: 'path', label: 'Path', from: 800, sort: (item) => item.path, render: ({ path }) => html`<bdi class="muted" title=${path}>${path}</bdi>` },
     {
       key: 'actions',
@@ -169,20 +175,14 @@ function columnsFor(stopSharing) {
       width: '7.5rem',
       actions: true,
       render: (item, isNarrow) => html`
-        ${!isNarrow && html`<${ShareButtons} item=${item.isTree ? { name: item.name, reference: item.name, paths: [] } : item} compact />`}
+        ${!isNarrow && html`<${ShareButtons} item=${item} compact />`}
         <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${item.name}`} action=${() => stopSharing([item])} />
       `,
     },
   ];
 }
 
-/** @param {Served} tree */
-function linkTo(tree) {
-  const [artifact, version] = tree.name.split(':v');
-  return href(['browse', ...artifact.split('/')], { version });
-}
-
 /** @param {Served} item */
 function keyOf(item) {
-  return `${item.origin} ${item.isComplete} ${item.name} ${item.path}`;
+  return `${item.origin} ${item.name} ${item.path}`;
 }

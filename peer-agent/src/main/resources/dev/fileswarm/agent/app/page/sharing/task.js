@@ -1,4 +1,4 @@
-// A dialog that runs an offer or a push, shows how far the hashing is, and then the outcome.
+// A dialog that runs an offer, a push, an update or a preview, shows its progress, and then the outcome.
 
 import { Dialog } from '/kit/dialog.js';
 import { number, size } from '/kit/format.js';
@@ -8,21 +8,27 @@ import { Refusal, post, sentence } from '/page/agent/api.js';
 
 /** @import { View } from '/kit/preact.js' */
 
+/** @typedef {{label: string, danger?: boolean, run: (fields: FormData) => void}} Step */
+
 const MAX_WARNINGS = 20;
 
 /**
- * Closing the dialog cancels the call.
+ * Closing the dialog cancels the call. A call that stops at concerns is repeated once the user accepts them.
  *
  * @param {object} props
  * @param {string} props.title
  * @param {string} props.route
- * @param {unknown} props.request
+ * @param {Record<string, unknown> & {accepted?: string[]}} props.request
  * @param {(result: any) => View} props.outcome
+ * @param {string} [props.anyway] the label of the button that accepts concerns
+ * @param {(result: any) => Step} [props.next] the step that follows a preview
  * @param {(reason: string) => void} [props.onBadName] called instead of showing that failure; must unmount the dialog
  * @param {() => void} props.onClose
  */
-export function TaskDialog({ title, route, request, outcome, onBadName, onClose }) {
-  const [hashing, setHashing] = useState({ file: '', bytes: 0, totalBytes: 0 });
+export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', next, onBadName, onClose }) {
+  const [progress, setProgress] = useState({ type: '', file: '', bytes: 0, totalBytes: 0 });
+  const [accepted, setAccepted] = useState(request.accepted);
+  const [step, setStep] = useState(/** @type {?Step} */ (null));
   const [warnings, setWarnings] = useState({ total: 0, first: /** @type {string[]} */ ([]) });
   const [ending, setEnding] = useState(/** @type {View} */ (null));
 
@@ -31,29 +37,57 @@ export function TaskDialog({ title, route, request, outcome, onBadName, onClose 
 
   /** @param {any} event */
   function onEvent(event) {
-    if (event.type === 'hashing') setHashing(event);
+    if (event.type === 'hashing' || event.type === 'progress') setProgress(event);
     if (event.type === 'refused') warn(`${event.file}: ${event.message}`);
     if (event.type === 'note') warn(sentence(event.text));
   }
 
-  /** @param {Error} error */
-  function fail(error) {
-    if (onBadName && error instanceof Refusal && error.code === 'bad-reference') onBadName(error.reason);
+  /** @param {unknown} result */
+  function succeed(result) {
+    setEnding(outcome(result));
+    setStep(next?.(result) ?? null);
+  }
+
+  /** @param {string[]} concerns */
+  function ask(concerns) {
+    function run() {
+      setEnding(null);
+      setStep(null);
+      setAccepted([...(accepted ?? []), ...concerns]);
+    }
+    setEnding(html`<${Warnings} title="Nothing is published yet" texts=${concerns} />`);
+    setStep({ label: anyway, danger: true, run });
+  }
+
+  /**
+   * @param {Error} error
+   * @param {string[]} concerns
+   */
+  function fail(error, concerns) {
+    if (error instanceof Refusal && error.code === 'not-confirmed') ask(concerns);
+    else if (onBadName && error instanceof Refusal && error.code === 'bad-reference') onBadName(error.reason);
     else setEnding(html`<${Notice} tone="danger" title="Failed"><span class="wrap">${error.message}</span><//>`);
   }
   useEffect(() => {
     const call = new AbortController();
-    post(route, request, { signal: call.signal, onEvent }).then((result) => setEnding(outcome(result)), fail);
+    const concerns = /** @type {string[]} */ ([]);
+    const listen = (/** @type {any} */ event) => (event.type === 'warning' ? concerns.push(event.text) : onEvent(event));
+    post(route, { ...request, accepted }, { signal: call.signal, onEvent: listen }).then(succeed, (error) => fail(error, concerns));
     return () => call.abort();
-  }, []);
+  }, [accepted]);
 
-  const action = html`<button type="button" class=${ending ? 'primary' : ''} onClick=${onClose}>${ending ? 'Done' : 'Cancel'}</button>`;
-  return html`<${Dialog} title=${title} onClose=${onClose} actions=${action}>
+  const isDone = ending && !step;
+  const actions = html`
+    <button type="button" class=${isDone ? 'primary' : ''} onClick=${onClose}>${isDone ? 'Done' : 'Cancel'}</button>
+    ${step && html`<button class=${step.danger ? 'primary danger' : 'primary'}>${step.label}</button>`}
+  `;
+  const verb = progress.type === 'progress' ? 'Downloading' : 'Hashing';
+  return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${step?.run} actions=${actions}>
     ${ending ??
     html`
-      <${Progress} value=${hashing.totalBytes && hashing.bytes / hashing.totalBytes} label="Hashing" tone="info" />
+      <${Progress} value=${progress.totalBytes && progress.bytes / progress.totalBytes} label=${verb} tone="info" />
       <p class="muted wrap">
-        ${hashing.file ? html`Hashing <bdi>${hashing.file}</bdi>: ${size(hashing.bytes)} of ${size(hashing.totalBytes)}` : 'Scanning…'}
+        ${progress.type ? html`${verb} <bdi>${progress.file ?? 'the files'}</bdi>: ${size(progress.bytes)} of ${size(progress.totalBytes)}` : 'Scanning…'}
       </p>
     `}
     ${warnings.total > 0 &&
@@ -62,4 +96,10 @@ export function TaskDialog({ title, route, request, outcome, onBadName, onClose 
       ${warnings.total > MAX_WARNINGS && html`<p>And ${number(warnings.total - MAX_WARNINGS)} more.</p>`}
     <//>`}
   <//>`;
+}
+
+/** @param {{title?: string, texts: string[]}} props */
+export function Warnings({ title, texts }) {
+  if (texts.length === 0) return null;
+  return html`<${Notice} tone="warning" title=${title}>${texts.map((text) => html`<p class="wrap">${text}</p>`)}<//>`;
 }

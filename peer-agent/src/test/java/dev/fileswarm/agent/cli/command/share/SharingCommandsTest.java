@@ -242,6 +242,7 @@ class SharingCommandsTest {
 
         assertThat(inbox).contains("dora/site:v1 has changed at \"page\" (only its unchanged files");
         assertThat(terminal.run("shares").out()).contains("dora/site:v1  changed");
+        assertThat(terminal.run("shares").err()).contains("files of dora/site:v1 are no longer served");
         assertThat(dora.run("shares").out()).contains("dora/site:v1  pushed");
         assertThat(dora.run("shares", "--json").out()).contains("\"kind\":\"pushed\"", "\"changed\":true");
     }

@@ -1,0 +1,154 @@
+package dev.fileswarm.agent.app.page;
+
+import dev.fileswarm.agent.service.AgentMonitor;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.FolderSurvey;
+import dev.fileswarm.agent.service.ServedFolder;
+import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
+import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.download.UpdatePreview;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.protocol.name.Reference;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The routes for taking turns in a folder: its state, its updates, and the writers of its artifact. */
+@NullMarked
+record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
+    private static final Duration EDITS_LIMIT = Duration.ofSeconds(20);
+
+    /** How long to wait for a machine that has the version. */
+    private static final long IDLE_TIMEOUT_SECONDS = 20;
+
+    /** A working copy, and the version that its preview has shown; null for that of its tag. */
+    record Update(String path, String artifact, @Nullable Long version) {
+        Update {
+            Objects.requireNonNull(path);
+            Objects.requireNonNull(artifact);
+        }
+    }
+
+    record Preview(ArtifactVersion version, List<UpdatePreview> parts) {}
+
+    record Writer(String artifact, String name) {
+        Writer {
+            Objects.requireNonNull(artifact);
+            Objects.requireNonNull(name);
+        }
+    }
+
+    private record Plan(ArtifactVersion version, List<FetchRequest.Tree> parts) {}
+
+    void addTo(PageApi api) {
+        TreesService trees = agent.trees();
+        api.query("folders", () -> survey(Duration.ZERO));
+        api.query("folders/edits", () -> survey(EDITS_LIMIT));
+        api.call(
+                "folders/at",
+                String.class,
+                path -> trees.foldersAt(FolderListing.absolute(path).toString()));
+        api.stream(
+                "updates/preview",
+                Update.class,
+                (update, events, _) -> preview(plan(update, events::accept), events::accept));
+        api.stream(
+                "updates", Update.class, (update, events, _) -> update(plan(update, events::accept), events::accept));
+        api.call(
+                "writers",
+                String.class,
+                artifact -> trees.writers(artifact).stream()
+                        .filter(writer -> !writer.removed())
+                        .map(ArtifactWriter::name)
+                        .toList());
+        api.call("writers/add", Writer.class, writer -> trees.addWriter(writer.artifact(), writer.name()));
+        api.call("writers/remove", Writer.class, writer -> trees.removeWriter(writer.artifact(), writer.name()));
+    }
+
+    private List<ServedFolder> survey(Duration editsLimit) throws AgentException, IOException, InterruptedException {
+        return new FolderSurvey(agent.lookups()::tag, agent.trees()::edits, editsLimit)
+                .of(monitor.servedTrees(), agent.trees().folders());
+    }
+
+    private Plan plan(Update update, AgentListener listener) throws AgentException, IOException, InterruptedException {
+        FolderStatus folder = workingCopy(update);
+        Reference tag = Reference.parse(folder.artifact() + ":" + folder.tag());
+        ResolvedVersion resolved = agent.trees()
+                .resolve(update.version() == null ? tag.toString() : folder.artifact() + ":v" + update.version());
+        ArtifactVersion version = resolved.version();
+        if (resolved.cached())
+            listener.on(
+                    new AgentEvent.Note("the tracker is unreachable; using " + version.reference() + " as last seen"));
+        Path path = Path.of(folder.path());
+        FetchTarget target = new FetchTarget(
+                Objects.requireNonNull(path.getParent()), String.valueOf(path.getFileName()), /* force= */ false);
+        List<FetchRequest.Tree> requests = new ArrayList<>();
+        for (FolderStatus.Part part : folder.parts()) {
+            TreeRequest tree = TreeRequest.of(version, part.include(), part.exclude(), /* outsideLinks= */ false)
+                    .at(part.path())
+                    .chosenBy(tag, /* released= */ false);
+            requests.add(new FetchRequest.Tree(
+                    version.body(), tree, target, FetchOptions.givingUpAfter(IDLE_TIMEOUT_SECONDS)));
+            if (part.coversFolder()) break;
+        }
+        return new Plan(version, requests);
+    }
+
+    private FolderStatus workingCopy(Update update) throws AgentException, IOException {
+        Path path = FolderListing.absolute(update.path());
+        guard.requireWritable(path);
+        return agent.trees().foldersAt(path.toString()).stream()
+                .filter(folder -> folder.artifact().equals(update.artifact()))
+                .findFirst()
+                .orElseThrow(() -> ErrorCode.FILE_NOT_FOUND.exception(
+                        path + " is no longer a copy of " + update.artifact(), "download the artifact again"));
+    }
+
+    /** Fails with the conflicts of all parts. */
+    private Preview preview(Plan plan, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        List<UpdatePreview> parts = new ArrayList<>();
+        Set<String> conflicts = new LinkedHashSet<>();
+        for (FetchRequest.Tree part : plan.parts()) {
+            try {
+                parts.add(agent.trees().previewUpdate(part, listener));
+            } catch (AgentException e) {
+                if (!e.is(ErrorCode.FILE_EXISTS)) throw e;
+                conflicts.add(String.valueOf(e.getMessage()));
+            }
+        }
+        if (!conflicts.isEmpty())
+            throw ErrorCode.FILE_EXISTS.exception(
+                    String.join("; ", conflicts),
+                    "move those files out of the folder, update it, and then repeat your changes");
+        return new Preview(plan.version(), parts);
+    }
+
+    /** Returns the versions that have arrived. A download follows its tag if the planned version is lost. */
+    private Set<String> update(Plan plan, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        preview(plan, listener); // a conflict in a later part must leave the earlier ones unchanged
+        Set<String> references = new LinkedHashSet<>();
+        for (FetchRequest.Tree part : plan.parts())
+            references.add(
+                    Objects.requireNonNull(agent.fetch(part, listener).tree()).reference());
+        return references;
+    }
+}

@@ -1,0 +1,151 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.Table;
+import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.service.FolderSurvey;
+import dev.fileswarm.agent.service.ServedFolder;
+import dev.fileswarm.agent.service.ServedTree;
+import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
+import dev.fileswarm.agent.sharing.tree.work.WorkingCopies;
+import dev.fileswarm.protocol.content.ContentId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The folders of {@code shares}: a row for each on a terminal, and fields for the JSON lines of their copies. */
+@NullMarked
+final class FolderTable {
+    static final FolderTable EMPTY = new FolderTable(List.of());
+
+    private static final Duration EDITS_LIMIT = Duration.ofSeconds(5);
+    private static final int WORKING_COPIES_REVISION = 6;
+    private static final String UNKNOWN = "?";
+
+    private record Copy(String reference, String path) {}
+
+    private final List<ServedFolder> folders;
+    private final Map<Copy, ServedFolder> byCopy = new HashMap<>();
+
+    private FolderTable(List<ServedFolder> folders) {
+        this.folders = folders;
+        for (ServedFolder folder : folders)
+            folder.copies().forEach(copy -> byCopy.put(new Copy(copy.reference(), copy.path()), folder));
+    }
+
+    /** Walks the folders in this process, so that a walk ends with the command. Starts no agent. */
+    static FolderTable survey(Invocation invocation) throws IOException, InterruptedException {
+        Path store = invocation.home().file(HomeFile.STORE);
+        List<ServedTree> served = StoredTrees.served(store);
+        if (served.isEmpty()) return EMPTY;
+        WorkingCopies records = WorkingCopies.read(store);
+        FolderSurvey survey = new FolderSurvey(
+                (owner, name, tag) -> invocation.member().lookups().run(lookups -> lookups.tag(owner, name, tag)),
+                records::edits,
+                EDITS_LIMIT);
+        return new FolderTable(survey.of(served, hasEarlierAgent(invocation) ? List.of() : records.list()));
+    }
+
+    /** An agent of 0.6.0 or earlier has no cache, and does not keep working copies up to date. */
+    static boolean hasEarlierAgent(Invocation invocation) throws IOException {
+        return invocation
+                .agent()
+                .address()
+                .filter(address -> address.revision() < WORKING_COPIES_REVISION)
+                .isPresent();
+    }
+
+    boolean isEmpty() {
+        return folders.isEmpty();
+    }
+
+    boolean covers(ServedItem item) {
+        return byCopy.containsKey(new Copy(item.name(), item.path()));
+    }
+
+    /** Empty for an item that is no copy of an artifact. */
+    Map<String, @Nullable Object> fieldsOf(ServedItem item) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        ServedFolder folder = byCopy.get(new Copy(item.name(), item.path()));
+        if (folder == null) return fields;
+        fields.put("versions", folder.versions());
+        fields.put("part", folder.isPart());
+        fields.put("private", folder.isPrivate());
+        fields.put("readers", folder.readers());
+        fields.put("edited", folder.edited());
+        fields.put(
+                "tag",
+                folder.workingCopy() == null ? null : folder.workingCopy().tag());
+        fields.put("tagVersion", folder.tagVersion());
+        fields.put("newer", folder.hasNewer());
+        return fields;
+    }
+
+    void print(Output output, List<Share> impaired) {
+        Table table = new Table(output, "share", "NAME", "KIND", "SIZE", "READERS", "EDITED", "NEWER", "PATH")
+                .optional("SIZE", "KIND");
+        List<String> changed = new ArrayList<>();
+        for (ServedFolder folder : folders) {
+            ServedTree current = currentCopy(folder);
+            boolean isImpaired = impaired.stream()
+                    .anyMatch(copy -> copy.name().equals(current.reference())
+                            && copy.path().equals(current.path()));
+            if (isImpaired) changed.add(current.reference());
+            table.add(
+                    Map.of(),
+                    folder.name(),
+                    isImpaired ? "changed" : kind(folder),
+                    Sizes.of(ContentId.parse(current.body()).sizeBytes()),
+                    readers(folder),
+                    Objects.toString(folder.edited(), UNKNOWN),
+                    newer(folder),
+                    folder.path());
+        }
+        table.print("");
+        if (!changed.isEmpty())
+            output.note("some edited files of " + String.join(", ", changed)
+                    + " are no longer served; push or get the folder again");
+    }
+
+    /** Copies of the folder's former versions may still be served. */
+    private static ServedTree currentCopy(ServedFolder folder) {
+        return Collections.max(
+                folder.copies(),
+                Comparator.comparing((ServedTree copy) -> folder.versions().contains(copy.version()))
+                        .thenComparingLong(ServedTree::version));
+    }
+
+    private static String kind(ServedFolder folder) {
+        long snapshots = folder.copies().stream()
+                .filter(copy -> copy.origin().equals(ServedItem.Kind.SNAPSHOT.label()))
+                .count();
+        return snapshots > 1
+                ? Count.of(snapshots, "snapshot")
+                : currentCopy(folder).origin();
+    }
+
+    private static String readers(ServedFolder folder) {
+        if (folder.readers() != null) return String.join(",", folder.readers());
+        if (folder.isPrivate() == null) return UNKNOWN;
+        return folder.isPrivate() ? "private" : "public";
+    }
+
+    private static String newer(ServedFolder folder) {
+        if (folder.hasNewer() == null) return UNKNOWN;
+        return folder.hasNewer() ? "v" + folder.tagVersion() : "no";
+    }
+}

@@ -1,0 +1,140 @@
+// The table of pushed and downloaded folders, with the state of each.
+
+import { count } from '/kit/format.js';
+import { Icon } from '/kit/icon.js';
+import { usePoll } from '/kit/poll.js';
+import { html, useEffect, useMemo, useRef, useState } from '/kit/preact.js';
+import { href } from '/kit/router.js';
+import { Card } from '/kit/shell.js';
+import { Badge, Empty } from '/kit/status.js';
+import { Table } from '/kit/table.js';
+import { get } from '/page/agent/api.js';
+import { useAgent } from '/page/agent/state.js';
+import { ShareButtons } from '/page/browse/share.js';
+import { isRoot } from '/page/sharing/publish.js';
+import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
+import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
+
+/** @import { Served, ServedFolder, WorkingCopy } from '/page/agent/types.js' */
+
+const INTERVAL_MILLIS = 10_000;
+
+/** @param {{copies: Served[], query: string, reload: () => void, stopSharing: (items: Served[]) => Promise<void>}} props */
+export function Folders({ copies, query, reload, stopSharing }) {
+  const self = useAgent().status.name.toLowerCase();
+  const { folders, error, refresh } = useFolders(copies);
+  const [dialog, setDialog] = useState(/** @type {?{type: typeof UpdateDialog, copy: ?WorkingCopy}} */ (null));
+  if (!folders) return html`<${Pending} what="the folders" error=${error} />`;
+
+  function close() {
+    setDialog(null);
+    reload();
+    refresh();
+  }
+
+  /**
+   * @param {ServedFolder} folder
+   * @param {boolean} isNarrow
+   */
+  function actions(folder, isNarrow) {
+    const { name, artifact, workingCopy: copy, writers } = folder;
+    const mayPush = writers?.some((writer) => writer.toLowerCase() === self) ?? true;
+    const isOwn = (/** @type {Served} */ item) => folder.copies.some(({ reference, path }) => reference === item.name && path === item.path);
+    /** @type {(label: string, icon: string, type: typeof UpdateDialog) => unknown} */
+    const button = (label, icon, type) =>
+      html`<button type="button" class=${isNarrow ? 'quiet small' : 'small'} aria-label=${`${label} ${name}`} title=${label} onClick=${() => setDialog({ type, copy })}>
+        ${isNarrow ? html`<${Icon} name=${icon} />` : label}
+      </button>`;
+    return html`
+      ${copy && mayPush && isRoot(copy) && button('Push again', 'upload', PushAgainDialog)} ${copy && button('Update', 'download', UpdateDialog)}
+      ${!isNarrow && html`<${ShareButtons} item=${{ name, reference: `${artifact}:v${folder.versions.at(-1)}`, paths: [] }} compact />`}
+      <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${name}`} action=${() => stopSharing(copies.filter(isOwn))} />
+    `;
+  }
+
+  const matches = matcher(query);
+  return html`
+    <${Card} title="Folders" actions=${html`<${ActionButton} kind="small" icon="refresh" action=${refresh}>Check now<//>`} flush>
+      <${Table}
+        label="Shared folders"
+        rows=${folders.filter((folder) => matches(`${folder.name} ${folder.path}`))}
+        rowKey=${keyOf}
+        columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: '17.5rem', actions: true, render: actions }]}
+        empty=${html`<${Empty} icon="search" title="No matching folders">Try fewer words.<//>`}
+      />
+    <//>
+    ${dialog && html`<${dialog.type} copy=${dialog.copy} onClose=${close} />`}
+  `;
+}
+
+/**
+ * Counting edits walks every folder, so it is not polled. It is repeated when the user returns to the window, and when the copies change.
+ *
+ * @param {Served[]} copies
+ */
+function useFolders(copies) {
+  /** @type {(route: string) => (signal: AbortSignal) => Promise<ServedFolder[]>} */
+  const load = (route) => (signal) => get(route, signal);
+  const listed = usePoll(load('folders'), INTERVAL_MILLIS);
+  const walked = usePoll(load('folders/edits'), Infinity);
+  const refresh = () => Promise.all([listed.refresh(), walked.refresh()]);
+  const revision = useMemo(() => JSON.stringify(copies), [copies]);
+  const seen = useRef(revision);
+  useEffect(() => {
+    if (seen.current !== revision) refresh();
+    seen.current = revision;
+    addEventListener('focus', refresh);
+    return () => removeEventListener('focus', refresh);
+  }, [revision]);
+
+  // A count is valid only for the version that it was made against.
+  const edits = new Map(walked.data?.map((folder) => [`${folder.name} ${folder.path}`, folder.edited]));
+  const folders = listed.data?.map((folder) => ({ ...folder, edited: edits.get(`${folder.name} ${folder.path}`) ?? null }));
+  return { folders, error: listed.error, refresh };
+}
+
+/** @type {import('/kit/table.js').Column<ServedFolder>[]} */
+const COLUMNS = [
+  {
+    key: 'name',
+    label: 'Name',
+    width: '3fr',
+    sort: (folder) => folder.name,
+    render: ({ name, artifact, versions, isPrivate }) =>
+      html`<${Name} icon=${isPrivate ? 'lock' : 'package'} text=${name} to=${href(['browse', ...artifact.split('/')], { version: String(versions.at(-1)) })} />`,
+  },
+  { key: 'readers', label: 'Readers', width: '2fr', sort: readersOf, render: readersOf },
+  { key: 'edited', label: 'Edited', width: '5.5rem', sort: (folder) => folder.edited ?? -1, render: editsOf },
+  { key: 'newer', label: 'Newer', width: '5.5rem', sort: (folder) => Number(folder.hasNewer), render: newerOf },
+  { key: 'path', label: 'Path', width: '3fr', from: 900, sort: (folder) => folder.path, render: ({ path }) => html`<bdi class="muted" title=${path}>${path}</bdi>` },
+];
+
+/** @param {ServedFolder} folder */
+function readersOf({ isPrivate, readers }) {
+  if (isPrivate === null) return 'Unknown';
+  return isPrivate ? (readers?.join(', ') ?? 'Private') : 'Public';
+}
+
+/**
+ * @param {ServedFolder} folder
+ * @param {boolean} isNarrow
+ */
+function editsOf({ edited }, isNarrow) {
+  if (isNarrow) return `${edited ?? '?'} edited`;
+  return edited === null ? 'Unknown' : count(edited, 'file');
+}
+
+/**
+ * @param {ServedFolder} folder
+ * @param {boolean} isNarrow
+ */
+function newerOf({ hasNewer, tagVersion }, isNarrow) {
+  if (hasNewer) return html`<${Badge} tone="accent">v${tagVersion}<//>`;
+  if (hasNewer === null) return 'Unknown';
+  return isNarrow ? 'Newest' : 'No';
+}
+
+/** @param {ServedFolder} folder */
+function keyOf({ artifact, path }) {
+  return `${artifact} ${path}`;
+}

@@ -1,0 +1,134 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import static dev.fileswarm.agent.cli.AgentHomes.succeed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.fileswarm.agent.cli.AgentHomes;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.content.tree.TestTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code shares}, {@code offer} and {@code seed} say of Anna's private folder, which Ben may read. */
+@Timeout(60)
+@Tag("slow")
+class FolderViewsTest {
+    @TempDir
+    Path folder;
+
+    private AgentHomes homes;
+    private CommandLineRunner anna;
+    private CommandLineRunner ben;
+    private Path annas;
+    private Path bens;
+
+    @BeforeEach
+    void share() throws IOException {
+        homes = new AgentHomes(folder);
+        anna = homes.online("anna");
+        ben = homes.online("ben");
+        annas = new TestTree().file("notes", "notes").file("plan", "plan").writeFolder(folder.resolve("annas"));
+        bens = folder.resolve("bens");
+        succeed(anna, "push", annas.toString(), "docs", "--readers", "ben");
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        homes.stop();
+    }
+
+    private CommandLineRunner terminal(CommandLineRunner home) {
+        return new CommandLineRunner(home.home().getParent())
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .with("NO_COLOR", "1")
+                .onTerminal(80);
+    }
+
+    /** Without the path and the optional columns, which depend on the path's length. */
+    private List<String> rows(CommandLineRunner home) {
+        var ran = terminal(home).run("shares");
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(ran.out().lines()).allMatch(line -> line.length() <= 80);
+        return ran.out()
+                .lines()
+                .filter(line -> line.startsWith("anna/"))
+                .map(line -> line.replaceAll(" +", " ").replaceAll(" (/.*|pushed|downloaded|\\d snapshots|\\d+ B)", ""))
+                .toList();
+    }
+
+    @Test
+    void a_folder_has_one_row_through_parts_edits_and_turns() throws IOException {
+        succeed(ben, "get", "anna/docs", "-o", bens.toString(), "--include", "plan");
+        assertThat(rows(ben)).containsExactly("anna/docs:v1 (part) anna,ben 0 no");
+
+        succeed(anna, "writers", "docs", "add", "ben");
+        succeed(ben, "get", "anna/docs", "-o", bens.toString());
+        Files.writeString(bens.resolve("plan"), "by ben");
+        Files.writeString(bens.resolve("new"), "by ben");
+        assertThat(rows(ben)).containsExactly("anna/docs:v1 anna,ben 2 no");
+
+        succeed(ben, "push", bens.toString(), "anna/docs");
+        assertThat(rows(anna)).containsExactly("anna/docs:v1 anna,ben 0 v2");
+        assertThat(anna.run("shares", "--json").out())
+                .contains("\"versions\":[1],\"part\":false,\"private\":true", "\"tagVersion\":2,\"newer\":true");
+
+        succeed(anna, "get", "anna/docs", "-o", annas.toString(), "--include", "plan");
+        assertThat(rows(anna)).containsExactly("anna/docs:v1+v2 anna,ben 0 v2");
+        succeed(anna, "get", "anna/docs", "-o", annas.toString());
+        assertThat(rows(anna)).containsExactly("anna/docs:v2 anna,ben 0 no");
+    }
+
+    @Test
+    void an_edit_that_the_cache_covers_gets_no_note() throws IOException {
+        Files.writeString(annas.resolve("plan"), "edited");
+        succeed(ben, "get", "anna/docs", "-o", bens.toString());
+        await().until(() -> anna.run("shares", "--json").out().contains("\"changed\":true"));
+
+        assertThat(terminal(anna).run("shares").err()).isEmpty();
+    }
+
+    @Test
+    void what_cannot_be_found_out_is_unknown() throws IOException {
+        Path site = Files.writeString(folder.resolve("site"), "one");
+        succeed(anna, "push", site.toString(), "--snapshot");
+        succeed(anna, "push", Files.writeString(site, "second").toString(), "--snapshot");
+        homes.stop(anna);
+        Files.delete(site);
+        Files.delete(annas.resolve("plan"));
+
+        int requests = homes.tracker().requests().size();
+        assertThat(anna.run("shares").out().lines()).hasSize(4);
+        assertThat(homes.tracker().requests().stream().skip(requests)).noneMatch(request -> request.contains("/tags"));
+        assertThat(rows(anna)).containsExactly("anna/docs:v1 anna,ben 1 no", "anna/site:v2 public ? ?");
+
+        homes.tracker().away(true);
+        assertThat(rows(anna)).containsExactly("anna/docs:v1 private 1 ?", "anna/site:v2 ? ? ?");
+        homes.tracker().away(false);
+    }
+
+    @Test
+    void offering_private_files_asks_a_person_and_warns_a_script() {
+        String plan = annas.resolve("plan").toString();
+        assertThat(terminal(anna).typing("\n").run("offer", plan).err())
+                .contains("anna/docs", "Offer anyway?", "nothing was offered");
+        assertThat(homes.tracker().offersOf("anna")).isEmpty();
+
+        succeed(terminal(anna).typing("y\n"), "offer", plan);
+        assertThat(anna.run("offer", annas.resolve("notes").toString()).err())
+                .contains("files of the private anna/docs");
+        assertThat(homes.tracker().offersOf("anna")).hasSize(2);
+
+        homes.stop(anna);
+        assertThat(terminal(anna).typing("n\n").run("seed", annas.toString()).err())
+                .contains("Offer anyway?", "nothing was offered");
+    }
+}

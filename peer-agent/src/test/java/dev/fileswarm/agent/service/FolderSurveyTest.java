@@ -1,0 +1,42 @@
+package dev.fileswarm.agent.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.TagStatus;
+import java.nio.file.AccessDeniedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class FolderSurveyTest {
+    @Test
+    @Timeout(10)
+    void a_folder_that_fails_or_hangs_costs_only_its_own_count() throws InterruptedException {
+        List<String> paths = List.of("/missing/denied", "/missing/hanging", "/missing/intact");
+        FolderSurvey.Edits edits = folder -> {
+            if (folder.path().endsWith("denied")) throw new AccessDeniedException(folder.path());
+            if (folder.path().endsWith("hanging")) new CountDownLatch(1).await();
+            return new TreeChanges.Builder().build();
+        };
+        TagStatus hidden = new TagStatus(null, List.of("anna"), null);
+        List<FolderStatus.Part> parts = List.of(new FolderStatus.Part(1, "tree", "", List.of(), List.of()));
+
+        List<ServedFolder> folders = new FolderSurvey((_, _, _) -> hidden, edits, Duration.ofSeconds(1))
+                .of(
+                        paths.stream()
+                                .map(path -> new ServedTree(
+                                        "anna/docs:v1", "downloaded", "body", path, /* isComplete= */ true))
+                                .toList(),
+                        paths.stream()
+                                .map(path -> new FolderStatus(
+                                        path, "anna/docs", "latest", parts, /* isPrivate= */ false, null))
+                                .toList());
+
+        assertThat(folders).extracting(ServedFolder::edited).containsExactly(null, null, 0L);
+        assertThat(folders).extracting(ServedFolder::isPrivate).containsOnlyNulls();
+    }
+}
