@@ -121,6 +121,32 @@ class PageDataTest {
     }
 
     @Test
+    void a_download_of_a_subfolder_is_updated_from_that_subfolder() throws Exception {
+        Path data = Files.createDirectories(folder.resolve("source/data"));
+        Files.writeString(data.resolve("a"), "first");
+        ArtifactVersion first = agents.push(data.getParent(), "docs").version();
+        TreeRequest part = TreeRequest.of(first, List.of(), List.of(), /* outsideLinks= */ false)
+                .at("data");
+        agents.agent("bob")
+                .fetch(
+                        new FetchRequest.Tree(
+                                first.body(),
+                                part,
+                                new FetchTarget(folder, "copy", /* force= */ false),
+                                FetchOptions.DEFAULT),
+                        _ -> {});
+        Files.writeString(data.resolve("a"), "second");
+        agents.push(data.getParent(), "docs");
+
+        try (OpenPage page = open("bob")) {
+            page.post("updates", Map.of("path", folder.resolve("copy").toString(), "artifact", "anna/docs"));
+
+            assertThat(folder.resolve("copy/a")).hasContent("second");
+            assertThat(page.get("folders").at("/0/name").asString()).isEqualTo("anna/docs:v2 (part)");
+        }
+    }
+
+    @Test
     void a_tree_is_listed_and_fetched_in_part() throws Exception {
         Path source = Files.createDirectories(folder.resolve("source/data"));
         Files.writeString(source.resolve("a [1]*.txt"), "one");
