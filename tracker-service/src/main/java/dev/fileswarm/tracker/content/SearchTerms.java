@@ -32,8 +32,9 @@ final class SearchTerms {
     private static final String UNSPACED =
             "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}ー\\p{IsHangul}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}";
 
-    private static final String UNSPACED_LETTER = "[\\p{L}\\p{N}&&[" + UNSPACED + "]]";
-    private static final String SPACED_LETTER = "[\\p{L}\\p{N}&&[^" + UNSPACED + "]]";
+    // Both classes settle ASCII first, because looking up a character's script is slow.
+    private static final String UNSPACED_LETTER = "[\\P{ASCII}&&[\\p{L}\\p{N}]&&[" + UNSPACED + "]]";
+    private static final String SPACED_LETTER = "[\\p{Alnum}[\\p{L}\\p{N}&&[^" + UNSPACED + "]]]";
     private static final String SPACED_WORD = SPACED_LETTER + "[" + SPACED_LETTER + "\\p{M}]*+";
     private static final Pattern RUN =
             Pattern.compile("(?<unspaced>" + UNSPACED_LETTER + "[" + UNSPACED_LETTER + "\\p{M}]*)|" + SPACED_WORD);
@@ -76,7 +77,7 @@ final class SearchTerms {
                 .results()
                 .map(MatchResult::group)
                 .toList());
-        if (name.chars().anyMatch(unit -> unit > 0x7F)) addTerms(name, 1, terms);
+        if (!isAscii(name)) addTerms(name, 1, terms);
         RUN.matcher(composed)
                 .results()
                 .map(MatchResult::group)
@@ -127,7 +128,12 @@ final class SearchTerms {
                 .forEach(terms::add);
     }
 
+    private static boolean isAscii(String text) {
+        return text.chars().allMatch(unit -> unit <= 0x7F);
+    }
+
     private static String fold(String text) {
+        if (isAscii(text)) return text.toLowerCase(Locale.ROOT);
         String bare = OPTIONAL.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
                 .replaceAll("");
         // The round trip through upper case expands ß to ss, and maps the dotless ı to i.
