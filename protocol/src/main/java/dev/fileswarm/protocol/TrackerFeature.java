@@ -47,7 +47,9 @@ public enum TrackerFeature {
     /** Rollouts obey the attribute {@code soak}. */
     SOAK,
     /** An owner's key can be replaced. */
-    SUCCESSIONS;
+    SUCCESSIONS,
+    /** Versions have listings, and their paths can be searched. */
+    LISTINGS;
 
     /** What a tracker of this release lists. */
     public static final List<String> LISTED_NAMES =

@@ -132,7 +132,8 @@ final class TrackerCommand implements Runnable {
                     + " broadcasts-per-sender, offers-per-peer, holdings-per-peer, publishes-per-peer,"
                     + " artifacts-per-peer, versions-per-peer, tags-per-artifact, connections-per-address,"
                     + " wrong-secrets-per-address, subscriptions-per-peer, subscribes-per-peer, reports-per-peer,"
-                    + " status-reports-per-peer, groups-per-peer, audit-entries-per-action, mirror-records-per-peer.")
+                    + " status-reports-per-peer, groups-per-peer, audit-entries-per-action, mirror-records-per-peer,"
+                    + " listing-bytes-per-peer.")
     private List<String> limits = List.of();
 
     @CommandLine.Option(

@@ -86,6 +86,11 @@ class ArtifactStore implements StoreIndexes {
                 .toList();
     }
 
+    /** Includes tombstones. */
+    List<ArtifactDocument> all() {
+        return mongo.findAll(ArtifactDocument.class);
+    }
+
     long countOf(String member) {
         return mongo.count(Query.query(where("member").is(member)), ArtifactDocument.class);
     }

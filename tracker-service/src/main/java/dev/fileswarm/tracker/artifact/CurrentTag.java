@@ -31,7 +31,7 @@ public final class CurrentTag {
         return Strategy.of(move.attributes());
     }
 
-    PeerInfo owner() {
+    public PeerInfo owner() {
         return owner;
     }
 

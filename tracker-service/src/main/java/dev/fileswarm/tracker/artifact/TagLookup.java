@@ -6,8 +6,10 @@ import dev.fileswarm.tracker.peer.Sight;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
@@ -37,6 +39,10 @@ public class TagLookup {
         return tagsOf(artifacts.withAny("id", ids.stream().map(ArtifactId::key)));
     }
 
+    public List<CurrentTag> all() {
+        return tagsOf(artifacts.all());
+    }
+
     public List<CurrentTag> ofOwners(Collection<PeerName> owners) {
         return tagsOf(artifacts.withAny("owner", owners.stream().map(PeerName::lowerCase)));
     }
@@ -59,6 +65,21 @@ public class TagLookup {
                 .filter(tag.artifact()::contains)
                 .map(VersionDocument::number)
                 .collect(Collectors.toSet());
+    }
+
+    /** Looks up some versions for each tag, and leaves out removed ones. */
+    public List<TagVersion> versions(List<CurrentTag> tags, Function<CurrentTag, Stream<Long>> numbers) {
+        record Wanted(CurrentTag tag, long number, String key) {}
+        List<Wanted> wanted = tags.stream()
+                .flatMap(tag -> numbers.apply(tag)
+                        .map(number ->
+                                new Wanted(tag, number, tag.id().artifact().versionKey(number))))
+                .toList();
+        Map<String, String> trees = versions.trees(wanted.stream().map(Wanted::key));
+        return wanted.stream()
+                .flatMap(one -> Stream.ofNullable(trees.get(one.key()))
+                        .map(tree -> new TagVersion(one.tag(), one.number(), tree)))
+                .toList();
     }
 
     /** The earlier move of the tag that was published with a version; empty if the version came with another tag. */

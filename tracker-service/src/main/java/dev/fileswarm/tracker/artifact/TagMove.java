@@ -1,14 +1,16 @@
 package dev.fileswarm.tracker.artifact;
 
 import dev.fileswarm.protocol.name.Reference;
+import dev.fileswarm.protocol.rollout.MoveAttributes;
 import dev.fileswarm.protocol.signing.Payloads;
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** A signed move of a tag to the version {@code number}. */
 public record TagMove(String name, long number, long counter, Map<String, String> attributes, String signature) {
-    static final String LATEST = "latest";
+    public static final String LATEST = "latest";
 
     public TagMove {
         attributes = Objects.requireNonNullElse(attributes, Map.of());
@@ -18,7 +20,14 @@ public record TagMove(String name, long number, long counter, Map<String, String
         if (!Reference.Tag.isValid(name)) throw ProblemException.invalid("tag", Reference.Tag.RULE);
     }
 
-    boolean isLatest() {
+    /** The version that a halt or a rollback returns to, if the move names one. */
+    public Optional<Long> previous() {
+        return Optional.ofNullable(attributes.get(MoveAttributes.PREVIOUS))
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::valueOf);
+    }
+
+    public boolean isLatest() {
         return name.equals(LATEST);
     }
 

@@ -8,8 +8,13 @@ import dev.fileswarm.tracker.store.StoreIndexes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.bson.Document;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
@@ -42,6 +47,23 @@ class VersionStore implements StoreIndexes {
 
     List<VersionDocument> findAll(Collection<String> keys) {
         return keys.isEmpty() ? List.of() : mongo.find(Query.query(where("_id").in(keys)), VersionDocument.class);
+    }
+
+    /** The tree ids of those versions that are no tombstones, by key. */
+    Map<String, String> trees(Stream<String> keys) {
+        Map<String, String> trees = new HashMap<>();
+        keys.distinct()
+                .gather(Gatherers.windowFixed(ArtifactStore.VALUES_PER_QUERY))
+                .forEach(some -> {
+                    Query query =
+                            OneAnswer.of(some.size(), Query.query(where("_id").in(some)));
+                    query.fields().include("tree", "member");
+                    for (Document found : mongo.find(query, Document.class, VERSIONS)) {
+                        if (!ArtifactDocument.NOBODY.equals(found.getString("member")))
+                            trees.put(found.getString("_id"), found.getString("tree"));
+                    }
+                });
+        return trees;
     }
 
     /** The artifact's versions numbered below {@code below}, newest first. */

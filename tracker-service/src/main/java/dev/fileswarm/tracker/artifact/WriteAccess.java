@@ -35,6 +35,11 @@ public class WriteAccess {
         return author(member, id).isPresent();
     }
 
+    /** Refuses a caller that is neither the owner nor a writer. */
+    public void requireWriter(Caller caller, ArtifactId id) {
+        requireAuthor(caller, id);
+    }
+
     Author requireAuthor(Caller caller, ArtifactId id) {
         PeerInfo self = peers.keyHolder(caller);
         refuseEphemeralOwner(self, id);

@@ -20,6 +20,8 @@ final class Examples {
             "publishVersion",
             "listVersions",
             "getVersion",
+            "putListing",
+            "listFolder",
             "removeVersion",
             "listTags",
             "getTag",
@@ -189,6 +191,11 @@ final class Examples {
                                         "live",
                                         "liveVersion",
                                         2)))));
+            case "putListing" ->
+                List.of(new Body(
+                        "form",
+                        "The file docs/hello.txt (replace the tree)",
+                        Map.of("tree", TREE, "listing", "eJyzVEjJTy7Wz0jNycnXK6koYQAAM8kF1A")));
             case "publishMirrorRecords" ->
                 List.of(new Body(
                         "form",
@@ -273,6 +280,7 @@ final class Examples {
                     "listArtifacts",
                     "listSubscriptions",
                     "listRollouts",
+                    "searchPaths",
                     "listMirrorRecords" -> null;
             case "getPeer", "heartbeat", "deregisterPeer" -> KEYLESS_NAME;
             default -> NAME;
@@ -284,6 +292,7 @@ final class Examples {
         return switch (name) {
             case "name" -> OF_ONE_ARTIFACT.contains(operationId) ? "hello" : name(operationId);
             case "owner" -> OF_ONE_ARTIFACT.contains(operationId) ? NAME : null;
+            case "q" -> operationId.equals("searchPaths") ? "hello" : null;
             case "writer" -> "ci";
             case "number" -> 1;
             case "tag" -> "latest";

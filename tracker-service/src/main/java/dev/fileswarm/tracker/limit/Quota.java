@@ -7,6 +7,8 @@ public enum Quota {
     ARTIFACTS_PER_PEER(10_000),
     /** Across all artifacts of one owner. */
     VERSIONS_PER_PEER(100_000),
+    /** Packed bytes, across all artifacts of one owner. */
+    LISTING_BYTES_PER_PEER(64 << 20),
     TAGS_PER_ARTIFACT(100),
     SUBSCRIPTIONS_PER_PEER(1_000),
     GROUPS_PER_PEER(100),

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.problem;
 
+import dev.fileswarm.protocol.listing.ListingFormat;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Set;
@@ -21,6 +22,9 @@ final class BoundedBody extends WatchedBody implements AutoCloseable {
 
     /** A thousand complete maps of 8,192 chunks, in base64. */
     static final long MAX_ANNOUNCEMENT_BYTES = 16 << 20;
+
+    /** Leaves room for base64. */
+    private static final long MAX_LISTING_BYTES = ListingFormat.MAX_PACKED_BYTES * 3L / 2;
 
     /** Beyond the time that any body has, it comes at least at this rate. */
     private static final long MIN_BYTES_PER_SECOND = 64 << 10;
@@ -49,6 +53,7 @@ final class BoundedBody extends WatchedBody implements AutoCloseable {
 
     private static long maxBytes(String path) {
         if (FOR_STRANGERS.contains(path)) return MAX_STRANGERS_BYTES;
+        if (path.startsWith("/api/v1/listings/")) return MAX_LISTING_BYTES;
         return path.endsWith("/announcements") ? MAX_ANNOUNCEMENT_BYTES : MAX_BYTES;
     }
 

@@ -38,6 +38,8 @@ public enum ErrorCode {
     ARTIFACT_NOT_FOUND(HttpStatus.NOT_FOUND, "Artifact not found"),
     VERSION_NOT_FOUND(HttpStatus.NOT_FOUND, "Version not found"),
     TAG_NOT_FOUND(HttpStatus.NOT_FOUND, "Tag not found"),
+    LISTING_NOT_FOUND(HttpStatus.NOT_FOUND, "The version has no listing"),
+    FOLDER_NOT_FOUND(HttpStatus.NOT_FOUND, "Folder not found"),
     READERS_NOT_FOUND(HttpStatus.NOT_FOUND, "The artifact has no list of readers"),
     WRITER_NOT_FOUND(HttpStatus.NOT_FOUND, "Writer not found"),
     WRITERS_NOT_FOUND(HttpStatus.NOT_FOUND, "The artifact has no list of writers"),

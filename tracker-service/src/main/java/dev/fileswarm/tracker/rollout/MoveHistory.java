@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.rollout;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import dev.fileswarm.protocol.rollout.Outcome;
 import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
@@ -52,6 +53,15 @@ class MoveHistory {
                         !existing.contains(one.move().number()),
                         one.move().counter() == history.tag().counter() ? history.soakRemainingSeconds() : null))
                 .toList();
+    }
+
+    /** The versions of the good moves as last recorded, newest first. */
+    Stream<Long> goodVersions(TagId id) {
+        return Stream.ofNullable(mongo.findById(id.key(), HistoryDocument.class))
+                .flatMap(history -> history.moves().stream())
+                .filter(one -> one.outcome() == Outcome.GOOD)
+                .map(one -> one.move().number())
+                .distinct();
     }
 
     /** The last chance to record a move. A failure here fails the request, before the move is lost. */

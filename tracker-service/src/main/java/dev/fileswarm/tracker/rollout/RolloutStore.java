@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,15 @@ class RolloutStore implements StoreIndexes {
     private <T> Stream<T> values(Query query, String field, Class<T> type) {
         query.fields().include(field);
         return mongo.find(query, org.bson.Document.class, ROLLOUTS).stream().map(found -> found.get(field, type));
+    }
+
+    /** The counters of the halted moves, by {@link TagId#key}. */
+    Map<String, Long> haltedCounters() {
+        Query halted = Query.query(where("phase").is(Phase.HALTED.name()));
+        halted.fields().include("counter");
+        return mongo.find(halted, org.bson.Document.class, ROLLOUTS).stream()
+                .collect(Collectors.toMap(
+                        found -> found.getString("_id"), found -> found.getLong("counter"), Math::max));
     }
 
     long countIn(Phase phase) {

@@ -28,7 +28,10 @@ public enum Cursor {
     SUBSCRIPTIONS,
     ASSIGNMENTS,
     ROLLOUTS,
-    SUBSCRIBERS;
+    SUBSCRIBERS,
+    PATHS,
+    FOLDER_ENTRIES,
+    MISSING_LISTINGS;
 
     public static final int MAX_TEXT = 2_048;
 
@@ -63,7 +66,7 @@ public enum Cursor {
         return Long.parseLong(key);
     }
 
-    private static InvalidValue invalid() {
+    public static InvalidValue invalid() {
         return new InvalidValue(
                 "Invalid cursor in 'after'. Use the 'next' value of the previous page of this list, or" + " omit it.");
     }

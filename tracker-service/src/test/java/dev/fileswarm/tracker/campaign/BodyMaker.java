@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.campaign;
 
+import dev.fileswarm.protocol.listing.ListedFile;
+import dev.fileswarm.protocol.listing.ListingFormat;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
@@ -40,6 +42,7 @@ final class BodyMaker {
             if (operation.id().equals("replaceKey")) return world.succession();
             if (operation.id().equals("reviewSuccession")) return Map.of("joinSecret", world.reviewSecret());
             if (operation.id().equals("signVersionAgain")) return firstSignature(caller);
+            if (operation.id().equals("putListing")) return listing(caller);
             if (operation.id().equals("moveTag")) return signedMove(caller);
             if (operation.id().equals("setWriters"))
                 return TestWriters.request(caller, caller, World.ARTIFACT, 1 + random.nextInt(1_000), List.of());
@@ -211,5 +214,19 @@ final class BodyMaker {
         byte[] bytes = new byte[count];
         random.nextBytes(bytes);
         return bytes;
+    }
+
+    private static Map<String, Object> listing(TestPeer caller) {
+        String tree = caller.api()
+                .get(TestVersion.path(caller.name(), World.ARTIFACT))
+                .json()
+                .at("/latest/version/tree")
+                .asString("");
+        return Map.of(
+                "tree",
+                tree,
+                "listing",
+                TestPeer.base64Url(
+                        ListingFormat.pack(List.of(new ListedFile("a/b", 1)).iterator())));
     }
 }

@@ -8,6 +8,7 @@ import dev.fileswarm.tracker.TestSuccession;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
+import dev.fileswarm.tracker.search.PathSearchTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -136,7 +137,9 @@ final class World {
         peer.api().post("/api/v1/offers", Api.body("offers", offers)).is(200);
         TestVersion.of(peer, ARTIFACT, 1).publish().is(201);
         // So that the first has no tag, and can be removed.
-        TestVersion.of(peer, ARTIFACT, 2).publish().is(201);
+        TestVersion second = TestVersion.of(peer, ARTIFACT, 2);
+        second.publish().is(201);
+        PathSearchTest.putListing(second, "a/b").is(204);
         // So that there is a list of writers.
         peer.api()
                 .send(

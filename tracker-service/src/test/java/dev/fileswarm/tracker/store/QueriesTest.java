@@ -17,6 +17,7 @@ import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
 import dev.fileswarm.tracker.mirror.MirrorRecordsTest;
+import dev.fileswarm.tracker.search.PathSearchTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -165,6 +166,9 @@ class QueriesTest {
         TestVersion.of(peer, "big model", 1).publish().is(201);
         TestVersion second = TestVersion.of(peer, "big model", 2);
         second.publish().is(201);
+        PathSearchTest.putListing(second, "a/b").is(204);
+        for (String route : List.of("paths?q=b", "paths/" + peer.name() + "/big%20model", "missing-listings"))
+            peer.api().get("/api/v1/" + route).is(200);
         second.publish().is(200);
         second.moveTag("stable", 3).is(200);
         peer.api().delete(second.path() + "/tags/latest").is(204);

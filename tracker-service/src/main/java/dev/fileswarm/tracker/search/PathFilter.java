@@ -1,0 +1,20 @@
+package dev.fileswarm.tracker.search;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects files. A field that is null matches everything.
+ *
+ * @param words each must be the start of a term of the path
+ * @param name the whole name of the file
+ */
+record PathFilter(
+        List<String> words,
+        @Nullable String name,
+        @Nullable Long minSizeBytes,
+        @Nullable Long maxSizeBytes) {
+    boolean allowsSize(long bytes) {
+        return (minSizeBytes == null || bytes >= minSizeBytes) && (maxSizeBytes == null || bytes <= maxSizeBytes);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.fileswarm.tracker.search;
+
+import dev.fileswarm.protocol.listing.ListedFile;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Some thousand consecutive files of a listing, with their terms. Neighbors in one folder form a run, and share its path. Immutable. */
+final class Segment {
+    private final Texts names;
+    private final long[] sizes;
+    private final Texts runFolders;
+    /** The first file of each run, and then the number of files. */
+    private final int[] runStarts;
+
+    private final TermIndex nameTerms;
+    private final TermIndex runTerms;
+
+    Segment(List<ListedFile> files) {
+        List<String> folders = files.stream().map(ListedFile::folder).toList();
+        names = new Texts(files.stream().map(ListedFile::name).toList());
+        sizes = files.stream().mapToLong(ListedFile::sizeBytes).toArray();
+        runStarts = IntStream.rangeClosed(0, files.size())
+                .filter(i -> i == 0 || i == files.size() || !folders.get(i).equals(folders.get(i - 1)))
+                .toArray();
+        runFolders = new Texts(Arrays.stream(runStarts, 0, runStarts.length - 1)
+                .mapToObj(folders::get)
+                .toList());
+        nameTerms = new TermIndex(names);
+        runTerms = new TermIndex(runFolders);
+    }
+
+    /** The files whose names have all words. */
+    BitSet matchNames(List<String> words) {
+        BitSet matches = new BitSet();
+        matches.set(0, sizes.length);
+        for (String word : words) matches.and(namesWith(word));
+        return matches;
+    }
+
+    /** The other files whose paths have all words. Implied words may be absent, as long as one word is present. */
+    BitSet matchFolders(List<String> words, Predicate<String> isImplied) {
+        BitSet matches = matchNames(words);
+        matches.flip(0, sizes.length);
+        BitSet withAnyWord = new BitSet();
+        for (String word : words) {
+            BitSet withWord = namesWith(word);
+            runTerms.find(word, run -> withWord.set(runStarts[run], runStarts[run + 1]));
+            withAnyWord.or(withWord);
+            if (!isImplied.test(word)) matches.and(withWord);
+        }
+        matches.and(withAnyWord);
+        return matches;
+    }
+
+    boolean hasNameAndSize(int number, PathFilter filter) {
+        return filter.allowsSize(sizes[number])
+                && (filter.name() == null || filter.name().equals(names.get(number)));
+    }
+
+    ListedFile file(int number) {
+        int found = Arrays.binarySearch(runStarts, number);
+        String folder = runFolders.get(found < 0 ? -found - 2 : found);
+        return new ListedFile(folder.isEmpty() ? names.get(number) : folder + "/" + names.get(number), sizes[number]);
+    }
+
+    Stream<ListedFile> files() {
+        return IntStream.range(0, sizes.length).mapToObj(this::file);
+    }
+
+    long memoryBytes() {
+        return names.memoryBytes()
+                + runFolders.memoryBytes()
+                + nameTerms.memoryBytes()
+                + runTerms.memoryBytes()
+                + (long) Long.BYTES * sizes.length
+                + (long) Integer.BYTES * runStarts.length;
+    }
+
+    private BitSet namesWith(String word) {
+        BitSet found = new BitSet();
+        nameTerms.find(word, found::set);
+        return found;
+    }
+}

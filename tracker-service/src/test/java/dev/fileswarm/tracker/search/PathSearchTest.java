@@ -1,0 +1,328 @@
+package dev.fileswarm.tracker.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.Api;
+import dev.fileswarm.tracker.TestPeer;
+import dev.fileswarm.tracker.TestRollout;
+import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.TestVersion;
+import dev.fileswarm.tracker.TestWriters;
+import dev.fileswarm.tracker.shared.Cursor;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Listings and searches over the wire. The listings are written from docs/internals/search.md alone. */
+@Tag("slow")
+public class PathSearchTest {
+    private TestPeer ann;
+    private TestPeer ben;
+
+    TestTracker tracker() {
+        return TestTracker.shared();
+    }
+
+    @BeforeEach
+    void register() {
+        ann = member("Ann");
+        ben = member("ben");
+    }
+
+    @Test
+    void names_come_first_and_folders_take_turns_on_pages_of_any_size() {
+        push("big", 1, "blot/a", "blot/b", "blot1", "blot2", "blot3", "other");
+        push("small", 1, "blots/c", "x/western-blot.md");
+
+        for (int size : List.of(1, 2, 3, 100)) {
+            assertThat(ben.api().items(query("q=blot"), size))
+                    .map(item -> item.path("path").asString())
+                    .containsExactly("blot1", "x/western-blot.md", "blot2", "blot3", "blot/a", "blots/c", "blot/b");
+        }
+        ben.api().get(query("after=" + Cursor.PATHS.behind("NAME x"))).is(400);
+    }
+
+    @Test
+    void words_and_filters_are_those_of_offers() {
+        String report = "Café/QuarterlyReport2026.pdf";
+        String odd = "wi-fi <b>\n";
+        push("docs", 1, report, odd);
+
+        for (String query : List.of("q=cafe+report", "q=docs+2026", "minSize=20", "name=QuarterlyReport2026.pdf"))
+            assertThat(found(ben.api(), query)).as(query).containsExactly(report);
+        for (String query : List.of("q=wifi&online=true", "maxSize=10"))
+            assertThat(found(ben.api(), query)).as(query).containsExactly(odd);
+        for (String query : List.of("q=docs", "q=port", "q=cafe+wifi", "online=false"))
+            assertThat(found(ben.api(), query)).as(query).isEmpty();
+    }
+
+    @Test
+    void a_listing_of_several_segments_loses_no_file_and_needs_room() {
+        String[] paths = IntStream.range(1_000, 3_500)
+                .mapToObj(i -> "long".repeat(60) + "/" + i)
+                .toArray(String[]::new);
+        push("docs", 1, paths);
+
+        assertThat(found(ben.api(), "q=long")).containsExactly(paths);
+        assertThat(found(ben.api(), "q=3499")).containsExactly(paths[2_499]);
+        assertThat(PathIndex.build("docs", deflate(entries(paths)), 40_000)).isEmpty();
+    }
+
+    @Test
+    void a_level_sums_up_its_folders() {
+        push("docs", 1, "a/b/c", "a/b/d", "a/e", "a.txt", "z");
+
+        assertThat(ben.api().items(level() + "?path=", 1))
+                .map(JsonNode::toString)
+                .containsExactly(
+                        "{\"name\":\"a\",\"folder\":true,\"files\":3,\"size\":13}",
+                        "{\"name\":\"a.txt\",\"folder\":false,\"files\":1,\"size\":5}",
+                        "{\"name\":\"z\",\"folder\":false,\"files\":1,\"size\":1}");
+        assertThat(ben.api().items(level() + "?path=a", 1))
+                .map(item -> item.path("name").asString())
+                .containsExactly("b", "e");
+        ben.api().get(level() + "?path=z").isProblem(404, "folder-not-found");
+    }
+
+    @Test
+    void a_removed_reader_gets_the_answers_for_an_artifact_that_never_existed() {
+        Supplier<List<JsonNode>> answers = () -> Stream.of(query("limit=1"), level(), missing())
+                .map(route -> ben.api().get(route).json())
+                .toList();
+        List<JsonNode> before = answers.get();
+        TestVersion docs = push("docs", 1, "secret1", "secret2");
+        TestVersion unlisted = TestVersion.of(ann, "unlisted", 1);
+        unlisted.publish().is(201);
+        for (TestVersion one : List.of(docs, unlisted))
+            ann.api()
+                    .send("PUT", one.path() + "/readers", Api.body("readers", List.of(ben.name())))
+                    .is(200);
+        assertThat(found(ben.api(), "q=secret")).hasSize(2);
+        assertThat(ben.api().get(query("q=secret")).at("/unsearched")).isEqualTo("1");
+
+        for (TestVersion one : List.of(docs, unlisted))
+            ann.api().delete(one.path() + "/readers/" + ben.name()).is(200);
+
+        assertThat(answers.get()).isEqualTo(before);
+        assertThat(found(tracker().api().as(tracker().operatorToken()), "q=secret"))
+                .hasSize(2);
+    }
+
+    @Test
+    void strangers_and_blocked_machines_see_no_public_path() {
+        push("docs", 1, "a");
+        assertThat(found(ben.api(), "q=a")).hasSize(1);
+
+        assertThat(ann.api().put("/api/v1/blocks/" + ben.name()).status()).isLessThan(300);
+
+        assertThat(found(ben.api(), "q=a")).isEmpty();
+        ben.api().get(level()).isProblem(404, "listing-not-found");
+        tracker().api().get(query("q=a")).is(401);
+        tracker().api().get(level()).is(401);
+    }
+
+    @Test
+    void only_the_owner_and_writers_are_asked_for_a_listing_and_can_send_it() {
+        TestVersion version = TestVersion.of(ann, "docs", 1);
+        version.publish().is(201);
+        putListing(version.by(ben), "a").isProblem(403, "not-allowed");
+        assertThat(ben.api().items(missing(), 1)).isEmpty();
+
+        ann.api()
+                .send(
+                        "PUT",
+                        version.path() + "/writers",
+                        TestWriters.request(
+                                ann, ann, "docs", 1, List.of(Api.body("name", ben.name(), "key", ben.key()))))
+                .is(200);
+
+        assertThat(ben.api().get(missing()).at("/items/0/tree")).isEqualTo(version.tree());
+        putListing(version.by(ben), "a").is(204);
+        assertThat(ann.api().items(missing(), 1)).isEmpty();
+        putListing(TestVersion.of(ann, "docs", 1), "a").isProblem(404, "version-not-found");
+    }
+
+    @Test
+    void three_rollbacks_find_their_listings_and_older_or_removed_versions_lose_them() {
+        List<TestVersion> versions = IntStream.rangeClosed(1, 5)
+                .mapToObj(number -> push("docs", number, "file" + number))
+                .toList();
+        assertThat(stored()).hasSize(4);
+
+        for (int number = 4; number >= 2; number--) {
+            versions.get(number - 1).moveTag("latest", 10L - number).is(200);
+            tracker().bean(Listings.class).pruneOwner(new PeerName(ann.name()));
+            assertThat(found(ben.api(), "q=file")).containsExactly("file" + number);
+        }
+        versions.getFirst().moveTag("latest", 10).is(200);
+        assertThat(ann.api().get(missing()).at("/items/0/tree"))
+                .isEqualTo(versions.getFirst().tree());
+
+        ann.api().delete(versions.getFirst().path()).is(204);
+        tracker().bean(ListingSweeper.class).sweep();
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void a_halted_rollout_shows_the_previous_version() {
+        push("docs", 1, "old");
+        TestRollout.subscribe(ben, ann.name() + "/docs:latest").is(204);
+        TestVersion next = TestVersion.of(ann, "docs", 2).withTag("staging");
+        next.publish().is(201);
+        putListing(next, "new").is(204);
+        assertThat(found(ben.api(), "q=")).containsExactly("old");
+        ann.api()
+                .send(
+                        "PUT",
+                        next.path() + "/tags/latest",
+                        next.moveRequest("latest", 3, Map.of("canary", "1", "previous", "1")))
+                .is(200);
+        assertThat(found(ben.api(), "q=")).containsExactly("new");
+
+        TestRollout rollout = new TestRollout(ann, "docs", 2, 3);
+        rollout.report(ben, "failed");
+
+        assertThat(rollout.read().text("phase")).isEqualTo("halted");
+        assertThat(found(ben.api(), "q=")).containsExactly("old");
+    }
+
+    @Test
+    void a_second_tracker_follows_a_replaced_listing_and_enforces_its_quota() {
+        try (TestTracker other = tracker().another(Map.of("fileswarm.limits.listing-bytes-per-peer", 20))) {
+            TestVersion docs = push("docs", 1, "one");
+            Api there = other.api().as(ben.token());
+            assertThat(found(there, "q=")).containsExactly("one");
+            putListing(docs, "two").is(204);
+            assertThat(found(there, "q=")).containsExactly("two");
+
+            ann = ann.at(other.api());
+            ann.signIn(0, 0).is(201);
+            TestVersion more = TestVersion.of(ann, "more", 1);
+            more.publish().is(201);
+            assertThat(putListing(more, "three").isProblem(429, "too-many").text("quota"))
+                    .isEqualTo("listing-bytes-per-peer");
+            ann.api().delete(docs.path()).is(204);
+            putListing(more, "three").is(204);
+        }
+    }
+
+    @Test
+    void bad_listings_are_refused_and_change_nothing() {
+        TestVersion version = push("docs", 1, "good");
+        for (String text : List.of(
+                "1 a",
+                "a\0",
+                "-1 a\0",
+                "1 \0",
+                "1 /a\0",
+                "1 a/../b\0",
+                "9".repeat(20) + " a\0",
+                "\0".repeat(1 << 20),
+                "a".repeat(1 << 20)))
+            send(version, deflate(text.getBytes(StandardCharsets.UTF_8)))
+                    .is(400)
+                    .names("listing");
+        for (byte[] entries :
+                List.of(entries("b", "a"), entries("a", "a"), entries("a".repeat(256)), new byte[] {'1', ' ', -1, 0}))
+            send(version, deflate(entries)).is(400).names("listing");
+        send(version, Arrays.copyOf(deflate(entries("a")), 5)).is(400);
+        send(version, new byte[(8 << 20) + 1]).isProblem(413, "too-large");
+
+        assertThat(found(ben.api(), "q=")).containsExactly("good");
+    }
+
+    @Test
+    void a_small_listing_that_unpacks_beyond_the_limit_is_refused() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        String folder = ("a".repeat(249) + "/").repeat(16);
+        try (OutputStream out = new DeflaterOutputStream(packed)) {
+            for (int i = 10_000; i < 27_000; i++) out.write(entries(folder + i));
+        }
+
+        assertThat(send(push("docs", 1), packed.toByteArray())
+                        .isProblem(413, "too-large")
+                        .text("detail"))
+                .contains("unpacked");
+    }
+
+    /** Each file's size is the length of its path. */
+    public static Api.Answer putListing(TestVersion version, String... paths) {
+        return send(version, deflate(entries(paths)));
+    }
+
+    private static Api.Answer send(TestVersion version, byte[] packed) {
+        return version.signer()
+                .api()
+                .send(
+                        "PUT",
+                        version.path().replace("/artifacts/", "/listings/"),
+                        Api.body("tree", version.tree(), "listing", TestPeer.base64Url(packed)));
+    }
+
+    private static byte[] entries(String... paths) {
+        return Stream.of(paths)
+                .map(path -> path.length() + " " + path + "\0")
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static byte[] deflate(byte[] bytes) {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(packed)) {
+            out.write(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return packed.toByteArray();
+    }
+
+    private TestVersion push(String name, long number, String... paths) {
+        TestVersion version = TestVersion.of(ann, name, number);
+        version.publish().is(201);
+        putListing(version, paths).is(204);
+        return version;
+    }
+
+    private List<String> found(Api caller, String parameters) {
+        return caller.items(query(parameters), 1_000).stream()
+                .map(item -> item.path("path").asString())
+                .toList();
+    }
+
+    private List<ListingStore.Head> stored() {
+        return tracker().bean(ListingStore.class).ofOwner(new PeerName(ann.name()));
+    }
+
+    private String query(String parameters) {
+        return "/api/v1/paths?owner=" + ann.name() + "&" + parameters;
+    }
+
+    private String level() {
+        return "/api/v1/paths/" + ann.name() + "/docs";
+    }
+
+    private String missing() {
+        return "/api/v1/missing-listings?owner=" + ann.name();
+    }
+
+    private TestPeer member(String name) {
+        TestPeer peer = TestPeer.unregistered(tracker().api(), TestPeer.freshName(name));
+        peer.registerAsVersion("0.7.0").is(201);
+        return peer;
+    }
+}
