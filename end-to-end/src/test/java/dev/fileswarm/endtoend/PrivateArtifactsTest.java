@@ -1,6 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
@@ -82,6 +83,7 @@ class PrivateArtifactsTest {
         anna.run("readers", SECRET, "remove", "removed").expect(0);
         anna.run("push", cluster.source(SECRET, "v2"), SECRET, "--wait").expect(0);
         earlier.subscribeToAllOf("anna");
+        await().until(() -> answer(cluster.operator, "GET", "/paths", null).contains(SECRET));
         version = cluster.operator.send("GET", "/artifacts/" + REFERENCE + "/versions/2", null);
     }
 
@@ -145,7 +147,7 @@ class PrivateArtifactsTest {
                             .forEach(outsider ->
                                     assertThat(ask.apply(outsider, SECRET)).doesNotContain(SECRET));
             }
-            case OWN_CASE, KEY_CHANGE -> assertThat(template).doesNotContain("{owner}");
+            case OWN_CASE, KEY_CHANGE, WRITERS_ONLY -> assertThat(template).doesNotContain("{owner}");
         }
     }
 

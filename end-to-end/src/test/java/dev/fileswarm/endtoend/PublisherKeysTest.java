@@ -81,6 +81,7 @@ class PublisherKeysTest {
         }
 
         assertThat(temporary).isEmptyDirectory();
+        assertThat(out(home("web"), "search", "site", "page", "--paths")).contains("anna/site/page");
         assertThat(folder.resolve("runner")).doesNotExist();
         assertThat(out(operator, "admin", "members")).contains("anna").doesNotContain("job-");
     }

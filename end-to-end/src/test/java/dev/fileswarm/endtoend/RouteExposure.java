@@ -7,14 +7,14 @@ import java.util.stream.Stream;
 enum RouteExposure {
     /** Its path names an artifact. A reader gets an answer of its own, and any other caller that for a missing artifact. */
     READS_ONE(
-            "getArtifact getArtifactSequence listVersions getVersion listTags getTag getWriters getReaders createGrant getRollout listRolloutSubscribers listTagMoves listArchives"),
+            "getArtifact getArtifactSequence listVersions getVersion listTags getTag getWriters getReaders createGrant getRollout listRolloutSubscribers listTagMoves listArchives listFolder"),
 
     /** Its path names an artifact, and it is refused in the same way whether that exists or not. */
     CHANGES_ONE(
-            "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader confirmReaders retryRollout promoteRollout reportArchive signVersionAgain disableWriter enableWriter"),
+            "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader confirmReaders retryRollout promoteRollout reportArchive signVersionAgain disableWriter enableWriter putListing"),
 
     /** Names the artifact to readers only. */
-    LISTS("listArtifacts listRollouts listSubscriptions listAssignments"),
+    LISTS("listArtifacts listRollouts listSubscriptions listAssignments searchPaths"),
 
     /** Names artifacts, and is refused to every member. */
     OPERATOR_ONLY("listMembers getMember listAuditEntries"),
@@ -24,6 +24,9 @@ enum RouteExposure {
 
     /** Names artifacts only after a change of keys, or to its invitation. The tracker's SuccessionsTest covers both. */
     KEY_CHANGE("listSuccessions reviewSuccession replaceKey"),
+
+    /** Names artifacts only to their writers, as the tracker's PathSearchTest shows. */
+    WRITERS_ONLY("listMissingListings"),
 
     /** Knows nothing of artifacts. Those that read are called anyway, with the private content id where they take one. */
     UNRELATED("""

@@ -113,6 +113,7 @@ final class WriterJob implements AutoCloseable {
         agent.awaitOnline(SIGN_IN_TIMEOUT);
         agent.useWriterKey(key);
         agent.goOn();
+        resources.push(() -> agent.finishListings().forEach(caller.output()::warn));
         keep(OwnAgent.serve(agent, home));
         command.<Command>getCommand().invocation().becomeJob(home);
         return new CommandLine.RunLast().execute(parsed);

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.artifact.TagStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.tracker.artifact.Archive;
+import dev.fileswarm.agent.tracker.artifact.FoundPaths;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import java.io.IOException;
 import java.util.List;
@@ -34,6 +35,9 @@ public interface LookupService {
     boolean asks(List<String> trackers) throws AgentException, IOException;
 
     Offers offers(OfferFilter filter, int limit) throws AgentException, IOException;
+
+    /** Searches inside pushed folders. Empty if the tracker is too old for that. */
+    Optional<FoundPaths> paths(OfferFilter filter, int limit) throws AgentException, IOException;
 
     /** Returns the first offers of online machines whose names have the words; all of them for a blank text. */
     default List<FileRow> search(String words, int limit) throws AgentException, IOException {

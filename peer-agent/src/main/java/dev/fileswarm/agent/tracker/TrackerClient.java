@@ -297,14 +297,17 @@ public final class TrackerClient implements AutoCloseable {
 
     /** Offers by name of the file, owner and content. */
     public Page<Offer> offers(OfferFilter filter, String after, int limit) throws TrackerException {
-        Query query = new Query("/offers")
+        return get(filtered("/offers", filter).with("after", after).with("limit", limit), OFFERS);
+    }
+
+    static Query filtered(String path, OfferFilter filter) {
+        return new Query(path)
                 .with("q", filter.words())
                 .with("name", filter.name())
                 .with("owner", filter.owner())
                 .with("minSize", filter.minSizeBytes())
                 .with("maxSize", filter.maxSizeBytes())
                 .with("online", filter.online());
-        return get(query.with("after", after).with("limit", limit), OFFERS);
     }
 
     /** Takes an offer of this peer's back; all names of the content when {@code name} is null. */

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.gateway.hub.StandInHub;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
+import dev.fileswarm.agent.tracker.artifact.FoundPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +80,8 @@ class JsonPageTest {
             check(anna, "list");
             check(anna, "list", "--cached");
             check(anna, "search", "a");
+            tracker.foundPaths = List.of(new FoundPaths.Item("anna", "docs", 1, "a/b.csv", 2, true));
+            check(anna, "search", "a", "--paths");
             check(anna, "link", "a.bin");
             check(anna, "search-file", "a.bin");
             check(anna, "search-chunk", "a.bin", "0", "2");

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.artifact.FoundPaths;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +56,9 @@ public final class FakeTracker implements AutoCloseable {
     public volatile Set<TrackerFeature> features = Set.of(TrackerFeature.values());
 
     final ContractViolations violations = new ContractViolations();
+    /** The answer to every search for paths. */
+    public volatile List<FoundPaths.Item> foundPaths = List.of();
+
     public final FakePeople people = new FakePeople(this::peer, violations);
     public final FakeArtifacts artifacts = new FakeArtifacts(this::peer, this::completeCopies);
     public final FakeAssignments assignments = new FakeAssignments(artifacts, people);
@@ -355,7 +360,13 @@ public final class FakeTracker implements AutoCloseable {
             case "GET contents" -> contents(request, path);
             case "POST contents" -> Map.of("fetchers", List.of());
             case "POST mirror-records" -> null;
-            case "GET mirror-records", "GET archives" -> page(request.getUrl(), List.of());
+            case "GET paths" -> {
+                signedIn(request);
+                Map<String, Object> found = new HashMap<>(Map.of("items", foundPaths, "unsearched", 0));
+                found.put("next", null);
+                yield found;
+            }
+            case "GET mirror-records", "GET archives", "GET missing-listings" -> page(request.getUrl(), List.of());
             case "POST announcements" -> announce(signedIn(request), body);
             case "GET artifacts" -> artifacts.get(request.getUrl(), path);
             case "POST artifacts" -> artifacts.publish(author(request, path), path.get(2), body);

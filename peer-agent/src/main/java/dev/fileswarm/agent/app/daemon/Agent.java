@@ -63,6 +63,7 @@ import dev.fileswarm.agent.sharing.people.ChatPins;
 import dev.fileswarm.agent.sharing.people.People;
 import dev.fileswarm.agent.sharing.people.TrackerLookups;
 import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
+import dev.fileswarm.agent.sharing.tree.share.ListingSender;
 import dev.fileswarm.agent.sharing.tree.share.PushRecovery;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
@@ -121,6 +122,7 @@ public final class Agent implements AgentService, AutoCloseable {
     private final BanList bans;
     private final Grants grants;
     private final Monitor monitor;
+    private final ListingSender listings;
     private final Advertising advertising;
     private final DuplicateIdentity duplicate;
 
@@ -206,6 +208,8 @@ public final class Agent implements AgentService, AutoCloseable {
             serveLeft();
             held.startChecks(this::recheckFiles, () -> recoverPushes(Instant.now()), writerCleanup(), opened);
             advertising.schedule(timers);
+            this.listings = opened.add(new ListingSender(held.trees(), tracker, standing::isOnline, told::say));
+            listings.start();
             isComplete = true;
         } finally {
             if (!isComplete) opened.close();
@@ -429,6 +433,11 @@ public final class Agent implements AgentService, AutoCloseable {
 
     synchronized void recoverPushes(Instant now) {
         if (standing.isOnline()) new PushRecovery(held.trees(), tracker.artifacts()).run(now);
+    }
+
+    /** See {@link ListingSender#finish}. */
+    public List<String> finishListings() throws InterruptedException {
+        return listings.finish();
     }
 
     WriterCleanup writerCleanup() {

@@ -44,6 +44,7 @@ record Call(Method method) {
             Map.entry("LookupService", 2),
             Map.entry("LookupService.archives", 5),
             Map.entry("LookupService.tag", 6),
+            Map.entry("LookupService.paths", 6),
             Map.entry("SubscriptionsService.list", 2),
             Map.entry("SubscriptionsService.unsubscribe", 2),
             Map.entry("TreesService.changedCopies", 2),

@@ -19,6 +19,7 @@ public final class Table {
     private final List<List<String>> rows = new ArrayList<>();
     private List<String> optionalTitles = List.of();
     private int rowCount;
+    private boolean mayAbbreviate = true;
 
     /** Starts a table whose JSON lines have the type {@code rowType}. */
     public Table(Output output, String rowType, String... titles) {
@@ -33,6 +34,12 @@ public final class Table {
         if (!titles.containsAll(optionalTitles)) {
             throw new IllegalArgumentException(optionalTitles + " are not all in " + titles);
         }
+        return this;
+    }
+
+    /** Keeps every cell whole on a terminal too, for text that people copy. */
+    public Table unabbreviated() {
+        mayAbbreviate = false;
         return this;
     }
 
@@ -55,7 +62,7 @@ public final class Table {
             return;
         }
         TableLayout layout = new TableLayout(titles, rows);
-        if (output.isForPerson()) layout.fit(output.columns(), optionalTitles);
+        if (output.isForPerson() && mayAbbreviate) layout.fit(output.columns(), optionalTitles);
         layout.lines(titles).forEach(line -> output.line(Style.STRONG.of(line)));
         for (List<String> row : rows) layout.lines(row).forEach(output::line);
     }

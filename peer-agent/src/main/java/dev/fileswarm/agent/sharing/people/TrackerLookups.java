@@ -15,8 +15,10 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.offer.FileRow;
+import dev.fileswarm.agent.tracker.ListingClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.Archive;
+import dev.fileswarm.agent.tracker.artifact.FoundPaths;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -112,6 +114,11 @@ public final class TrackerLookups implements LookupService {
             after = page.next();
         } while (after != null && rows.size() < limit);
         return new Offers(rows, after != null);
+    }
+
+    @Override
+    public Optional<FoundPaths> paths(OfferFilter filter, int limit) throws AgentException, IOException {
+        return tracker.read(client -> new ListingClient(client).search(filter, limit));
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Each WORD must match the start of a word in the name, ignoring case and accents. Includes offline machines.",
+            "In a pushed folder, a WORD may also match the folders above a file.",
             "",
             "Examples:",
             "  fileswarm search ubuntu iso",
@@ -50,6 +52,9 @@ public final class SearchCommand extends Command implements Lacking {
 
     @Option(names = "--artifacts", description = "Include artifacts (the default on a terminal).")
     boolean artifacts;
+
+    @Option(names = "--paths", description = "Include files in pushed folders (the default on a terminal).")
+    boolean paths;
 
     @Option(names = "--online", description = "Only files of online machines.")
     boolean online;
@@ -79,17 +84,27 @@ public final class SearchCommand extends Command implements Lacking {
                             .command("list --all"));
         }
         Offers found = member().lookups().offers(filter, limit);
+        PathRows inFolders = PathRows.find(this, paths, filter, limit);
         boolean hasArtifacts = ArtifactRows.show(
                 this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
         Table table = FileRows.table(output());
         FileRows.addAll(output(), table, found.rows());
-        if (!hasArtifacts || table.size() > 0) table.print("no file matches");
+        if (!(hasArtifacts || inFolders.hasRows()) || table.size() > 0) table.print("no file matches");
+        if (inFolders.hasRows() && table.size() > 0) output().line("");
+        inFolders.print();
         FileRows.noteAgentless(output(), found.rows());
         if (found.rows().isEmpty())
             ArtifactRows.noteOmitted(
                     this, artifacts, filter.words(), filter.owner(), version -> matches(version, filter));
-        if (found.cut()) output().note("more files match; add words, or raise --limit");
-        output().result(Map.of("count", found.rows().size(), "cut", found.cut()));
+        boolean isCut = found.cut() || inFolders.isCut();
+        if (isCut) output().note("more files match; add words, or raise --limit");
+        Map<String, Object> result =
+                new LinkedHashMap<>(Map.of("count", found.rows().size(), "cut", isCut));
+        if (paths) {
+            result.put("paths", inFolders.found().items().size());
+            result.put("unsearched", inFolders.found().unsearched());
+        }
+        output().result(result);
         return ExitStatus.OK;
     }
 

@@ -37,6 +37,7 @@ public final class SharedTrees implements AutoCloseable {
     private final PendingCopies pending = new PendingCopies();
     private final WorkingCopies workingCopies;
     private final CopyRecorder recorder;
+    private volatile Runnable pushListener = () -> {};
 
     public SharedTrees(Path storeFolder, Library library, CacheBudget cacheBudget, AgentLog notices) {
         this.storeFolder = storeFolder;
@@ -140,6 +141,11 @@ public final class SharedTrees implements AutoCloseable {
         return served.stream().filter(tree -> tree.folder().equals(copyFolder)).findFirst();
     }
 
+    /** Sets what runs whenever a pushed copy is added. It must not block. */
+    void onPushed(Runnable listener) {
+        pushListener = listener;
+    }
+
     PendingCopies pending() {
         return pending;
     }
@@ -181,6 +187,7 @@ public final class SharedTrees implements AutoCloseable {
             serve(tree);
         }
         obsolete.forEach(this::remove);
+        if (copy.origin() != TreeCopy.Origin.DOWNLOADED) pushListener.run();
     }
 
     /** Serves the copies of a folder from its new path. */
