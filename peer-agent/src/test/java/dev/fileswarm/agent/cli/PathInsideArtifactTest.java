@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.service.ServedTree;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,13 +123,26 @@ class PathInsideArtifactTest {
     }
 
     @Test
-    void large_and_empty_files_and_an_empty_folder_arrive() {
+    void large_and_empty_files_and_an_empty_folder_arrive() throws IOException {
         for (String path : List.of("/lab/protocols/scan", "/nothing", "/empty")) got(path);
 
         assertThat(into.resolve("scan")).hasSameBinaryContentAs(source.resolve("lab/protocols/scan"));
+        assertThat(StoredTrees.served(ben.home().resolve("store")))
+                .filteredOn(copy -> copy.artifact().equals(docs))
+                .hasSize(3)
+                .noneMatch(ServedTree::isComplete);
         assertThat(into.resolve("nothing")).isEmptyFile();
         assertThat(into.resolve("empty")).isEmptyDirectory();
         succeed(ben, "verify", into.resolve("scan").toString(), docs + "/lab/protocols/scan");
+    }
+
+    @Test
+    void a_pushed_file_is_fetched_by_the_path_that_a_search_shows() {
+        succeed(anna, "push", source.resolve("blot").toString(), docs + "-file");
+
+        got("-file/blot");
+
+        assertThat(into.resolve("blot")).hasContent("of the root");
     }
 
     @Test

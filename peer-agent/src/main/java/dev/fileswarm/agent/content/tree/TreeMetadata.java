@@ -24,9 +24,13 @@ public record TreeMetadata(Path folder) {
         throw new InvalidIndexException("it lacks " + TreePaths.quote(path));
     }
 
+    public boolean hasRootPath() {
+        return Files.exists(rootPath());
+    }
+
     /** Empty for a copy of the tree's root. */
     public String readRootPath() throws IOException {
-        return Files.exists(rootPath()) ? Files.readString(rootPath()) : "";
+        return hasRootPath() ? Files.readString(rootPath()) : "";
     }
 
     public void writeRootPath(String path) throws IOException {

@@ -25,16 +25,23 @@ public final class StoredTrees {
 
     /** Returns the copies whose paths exist. Several parts of a version in one folder are one copy. */
     public static List<ServedTree> served(Path storeFolder) throws IOException {
-        return list(storeFolder).stream()
+        return recorded(storeFolder).stream()
+                .flatMap(StoredTrees::describe)
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<ServedTree> describe(CopyFolder folder) {
+        return load(folder)
                 .filter(copy -> copy.missingSinceMillis() == 0)
                 .map(copy -> new ServedTree(
                         copy.reference(),
                         copy.origin().name().toLowerCase(Locale.ROOT),
                         copy.body(),
                         copy.path(),
-                        copy.include().isEmpty() && copy.exclude().isEmpty()))
-                .distinct()
-                .toList();
+                        copy.include().isEmpty()
+                                && copy.exclude().isEmpty()
+                                && !folder.metadata().hasRootPath()));
     }
 
     /** Returns the folders of an artifact's snapshots, by version number. */
