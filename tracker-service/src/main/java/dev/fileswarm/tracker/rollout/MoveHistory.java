@@ -57,8 +57,9 @@ class MoveHistory {
 
     /** The versions of the good moves as last recorded, newest first. */
     Stream<Long> goodVersions(TagId id) {
-        return Stream.ofNullable(mongo.findById(id.key(), HistoryDocument.class))
-                .flatMap(history -> history.moves().stream())
+        HistoryDocument history = mongo.findById(id.key(), HistoryDocument.class);
+        if (history == null) return Stream.empty();
+        return history.moves().stream()
                 .filter(one -> one.outcome() == Outcome.GOOD)
                 .map(one -> one.move().number())
                 .distinct();

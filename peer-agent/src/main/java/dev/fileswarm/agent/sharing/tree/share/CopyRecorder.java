@@ -56,7 +56,7 @@ record CopyRecorder(WorkingCopies workingCopies) {
     void catchUp(List<SharedTree> served, Path indexCache) {
         List<SharedTree> missed = served.stream()
                 .filter(tree -> !tree.folder().isAccountedFor())
-                .sorted(Comparator.comparing((SharedTree tree) ->
+                .sorted(Comparator.comparingInt((SharedTree tree) ->
                                 OLDEST_FIRST.indexOf(tree.copy().origin()))
                         .thenComparingLong(tree -> tree.copy().version()))
                 .toList();

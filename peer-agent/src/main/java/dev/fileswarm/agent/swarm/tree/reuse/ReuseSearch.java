@@ -125,7 +125,7 @@ public final class ReuseSearch {
         if (!Files.exists(path)) return files; // a resumed download outlives it
         boolean isStagingFolder = LeftFile.isUnfinished(path);
         Files.walkFileTree(path.toRealPath(), new SimpleFileVisitor<>() {
-            /** Another download's data may be private. */
+            // Another download's data may be private.
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
                 boolean isOtherDownload =
