@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.work;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushConsent;
@@ -19,6 +20,7 @@ public final class PushReview {
     private final List<String> concerns = new ArrayList<>();
     private Lineage base = Lineage.NONE;
     private long comparedVersion;
+    private Advice advice = Advice.of("change the name or the options, or push again and confirm");
 
     public PushReview(Disclosure disclosure, TagComparison comparison) {
         this.consent = disclosure.request().consent();
@@ -44,6 +46,7 @@ public final class PushReview {
             throws AgentException, IOException, InterruptedException {
         TagComparison.Result result = comparison.with(current, consent.ifCurrent());
         result.concern().ifPresent(concerns::add);
+        if (!result.advice().isEmpty()) advice = result.advice();
         comparedVersion = current == null ? 0 : current.number();
         return result.base();
     }
@@ -56,9 +59,7 @@ public final class PushReview {
                 .toList();
         concerns.clear();
         open.forEach(warnings);
-        if (accepted != null && !open.isEmpty())
-            throw ErrorCode.NOT_CONFIRMED.exception(
-                    "nothing was pushed", "follow the warning's advice, or push again and confirm");
+        if (accepted != null && !open.isEmpty()) throw ErrorCode.NOT_CONFIRMED.exception("nothing was pushed", advice);
     }
 
     /** The versions that the new one builds on. */

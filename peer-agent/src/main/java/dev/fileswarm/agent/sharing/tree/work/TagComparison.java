@@ -42,8 +42,13 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
      *
      * @param base the versions that the new one builds on
      * @param concern says which changes of another writer the push would drop
+     * @param advice how to keep them
      */
-    public record Result(Lineage base, Optional<String> concern) {}
+    public record Result(Lineage base, Optional<String> concern, Advice advice) {
+        Result(Lineage base, Optional<String> concern) {
+            this(base, concern, Advice.NONE);
+        }
+    }
 
     /** The files in which the push differs from the folder's base. */
     public TreeChanges changes() throws IOException, InterruptedException {
@@ -84,12 +89,11 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
         String get = "get " + ShellWord.of(folder.target()) + " -o "
                 + (!hasBase ? "FOLDER" : ShellWord.of(folder.path().toString()));
         String advice = !hasBase
-                ? "to build on that version, make your changes in a download of it: "
-                : "to build on that version, update the folder before you push: ";
-        if (ifCurrent)
-            throw ErrorCode.NOT_CURRENT.exception(
-                    "nothing was pushed, because " + problem, Advice.of(advice).command(get));
-        return new Result(own, Optional.of(problem + "; " + advice + "fileswarm " + get));
+                ? "to build on that version, make your changes in a download of it"
+                : "to build on that version, update the folder before you push";
+        Advice withCommand = Advice.of(advice + ": ").command(get);
+        if (ifCurrent) throw ErrorCode.NOT_CURRENT.exception("nothing was pushed, because " + problem, withCommand);
+        return new Result(own, Optional.of(problem + "; " + advice), withCommand);
     }
 
     /** This machine's own version, from another folder, may include the changes of others. */

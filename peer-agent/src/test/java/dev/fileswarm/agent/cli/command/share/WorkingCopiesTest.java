@@ -191,7 +191,8 @@ class WorkingCopiesTest {
     void a_terminal_is_asked_before_it_drops_a_change() throws IOException {
         benPushesPlan();
 
-        assertThat(failed(push(annaTyping(""), annas))).contains("\"plan\"", "Push anyway?");
+        assertThat(failed(push(annaTyping(""), annas)))
+                .contains("\"plan\"", "Push anyway?", "get " + artifact + " -o " + annas);
         assertThat(latest()).isEqualTo(2);
         assertThat(ok(push(annaTyping("y"), annas))).containsOnlyOnce("\"plan\"");
         assertThat(latest()).isEqualTo(3);
