@@ -1,12 +1,19 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +62,20 @@ public final class SharesCommand extends Command {
             if (table.size() > 0) output().line("");
             folders.print(output(), impairedAmong(changed));
         }
+        if (output().isForPerson()) noteMissingFolders();
         boolean isServing = agent().isRunning();
         if (!isServing && !items.isEmpty()) output().note("the agent is not running, so nothing is served right now");
         output().result(Map.of("count", items.size(), "serving", isServing));
         return ExitStatus.OK;
+    }
+
+    private void noteMissingFolders() throws IOException {
+        for (TreeCopy copy : StoredTrees.list(home().file(HomeFile.STORE))) {
+            if (copy.origin() != TreeCopy.Origin.PUSHED || Files.exists(Path.of(copy.path()))) continue;
+            output().note(Advice.of(copy.path() + " is missing, so v" + copy.version()
+                            + " is not served from here; if you have moved it: ")
+                    .command("push NEW-PATH " + ShellWord.of(copy.artifact())));
+        }
     }
 
     private List<Share> impairedAmong(List<Share> changed) throws IOException, AgentException, InterruptedException {

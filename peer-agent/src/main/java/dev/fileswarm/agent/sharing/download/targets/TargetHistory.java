@@ -55,6 +55,7 @@ final class TargetHistory implements Closeable {
     private final Part part;
     private final Instant start = Instant.now().minus(TICK);
     private FolderEvent.Mode mode = FolderEvent.Mode.CREATED;
+    private boolean hasDiverged;
     private @Nullable Checkout checkout;
     private @Nullable BlockHashFile blockHashes;
 
@@ -84,6 +85,8 @@ final class TargetHistory implements Closeable {
             return null;
         }
         checkout = found.get();
+        hasDiverged = checkout.rulesFor(part.version()) == UpdateRules.DIVERGED
+                && !request.destination().force();
         blockHashes = checkout.version()
                 .flatMap(version -> held.blockHashesAt(path, version.tree()))
                 .orElse(null);
@@ -96,10 +99,10 @@ final class TargetHistory implements Closeable {
     }
 
     /** Fails if the plan would lose the user's data, and names the files. */
-    void requireNoConflict(UpdatePlan plan) throws AgentException, IOException {
+    void requireNoConflict(UpdatePlan plan) throws AgentException {
         if (plan.conflicts().count() == 0) return;
         String problem = "the update would overwrite or remove files in " + request.target();
-        if (checkout != null && rules() == UpdateRules.DIVERGED)
+        if (checkout != null && hasDiverged)
             problem = tree.reference() + " does not build on v" + checkout.protectedVersion()
                     + ", which has changes that were pushed from here, and " + problem + " that may be their last copy";
         else problem += " that you have changed";
@@ -167,6 +170,12 @@ final class TargetHistory implements Closeable {
         note(plan.keptEdits().removed(), "kept your deletion of %s; --force undoes it", listener);
         if (checkout == null) return;
         if (!request.destination().force()) note(plan.restored(), "restored the deleted %s", listener);
+        if (hasDiverged)
+            note(
+                    plan.changes().added(),
+                    "v" + tree.version() + " does not build on v" + checkout.protectedVersion()
+                            + ", so you may have deleted some of the files that it adds: %s",
+                    listener);
         PathList.Builder added = new PathList.Builder();
         try {
             ExtraEntries.find(

@@ -49,6 +49,11 @@ public record PrivateFolders(WorkingCopies copies, Supplier<List<Holder>> served
                 .toList();
     }
 
+    /** The private working copies, also those that are missing. */
+    List<WorkingCopy> recorded() {
+        return copies.all().stream().filter(this::isPrivate).toList();
+    }
+
     private List<String> overlapping(Path path, long since, Predicate<String> isShared) throws IOException {
         List<WorkingCopy> candidates = new ArrayList<>();
         for (Path above = path; above != null; above = above.getParent()) candidates.addAll(copies.at(above));

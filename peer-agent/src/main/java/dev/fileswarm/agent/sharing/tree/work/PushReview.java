@@ -32,6 +32,10 @@ public final class PushReview {
     public List<String> examine(@Nullable ArtifactVersion current, boolean isPrivate)
             throws AgentException, IOException, InterruptedException {
         if (!isPrivate) disclosure.ofPrivateFiles(current == null).ifPresent(concerns::add);
+        if (!isPrivate && concerns.isEmpty())
+            PrivateContents.find(disclosure.privateFolders().recorded(), comparison)
+                    .ifPresent(concerns::add);
+        if (current == null && !consent.named()) comparison.ofForgottenName().ifPresent(concerns::add);
         disclosure.ofExcludedFiles().ifPresent(concerns::add);
         base = compareWith(current);
         return List.copyOf(concerns);

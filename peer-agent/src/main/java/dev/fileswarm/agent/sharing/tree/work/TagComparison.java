@@ -96,6 +96,16 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
         return new Result(own, Optional.of(problem + "; " + advice), withCommand);
     }
 
+    /** Returns the concern if the folder, which is about to become a new artifact, belongs to another one. */
+    Optional<String> ofForgottenName() throws IOException {
+        return copies.at(folder.path()).stream()
+                .findFirst()
+                .filter(copy -> !copy.belongsTo(folder.artifact()))
+                .map(copy ->
+                        folder.path() + " is a working copy of " + copy.state().artifact()
+                                + ", but without that name, the push makes the new artifact " + folder.artifact());
+    }
+
     /** This machine's own version, from another folder, may include the changes of others. */
     private boolean hasOtherWriter(ArtifactVersion current, Lineage own) throws AgentException, IOException {
         if (isOthers(current)) return true;
@@ -140,12 +150,12 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
                         + current.pushedBy() + " has pushed: " + paths.names());
     }
 
-    private interface ChangeVisitor {
+    interface ChangeVisitor {
         void visit(EntryPair pair) throws IOException, InterruptedException;
     }
 
     /** Visits the files and links in which a tree differs from the folder's base. */
-    private void forEachChange(TreeIndex tree, ChangeVisitor visitor) throws IOException, InterruptedException {
+    void forEachChange(TreeIndex tree, ChangeVisitor visitor) throws IOException, InterruptedException {
         try (Checkout checkout = copies.open(folder.path(), folder.artifact()).orElse(null)) {
             for (EntryPair pair : checkout == null || !checkout.rootPath().isEmpty()
                     ? EntryPair.of(List.of(), tree.entries())

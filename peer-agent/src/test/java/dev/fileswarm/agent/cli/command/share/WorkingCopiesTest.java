@@ -345,11 +345,54 @@ class WorkingCopiesTest {
     }
 
     @Test
+    void a_private_folder_is_noticed_inside_a_public_one_and_in_an_edited_copy() throws IOException {
+        Path staff = new TestTree()
+                .file("salaries", artifact.repeat(9))
+                .file("licence", "terms")
+                .writeFolder(folder.resolve("staff"));
+        ok(anna.run("push", staff.toString(), "payroll", "--readers", "ben"));
+        Path copied = copy(staff, folder.resolve("edited-copy"));
+        Files.move(copied.resolve("licence"), annas.resolve("licence"));
+        assertThat(ok(push(anna, annas))).doesNotContain("warning");
+        Files.move(staff, annas.resolve("staff"));
+
+        assertThat(failed(annaTyping("n").run("push", copied.toString())))
+                .contains("private anna/payroll", "\"salaries\"");
+        assertThat(ok(push(anna, annas))).contains("warning", "private anna/payroll", "\"staff/salaries\"");
+        assertThat(ok(push(anna, annas))).doesNotContain("warning");
+    }
+
+    @Test
+    void a_terminal_is_asked_before_a_forgotten_name_makes_a_second_artifact() {
+        assertThat(failed(annaTyping("n").run("push", annas.toString())))
+                .contains("working copy of " + artifact, "new artifact anna/annas");
+    }
+
+    @Test
+    void a_pushed_deletion_that_another_writer_undoes_is_named() throws IOException {
+        Files.delete(bens.resolve("plan"));
+        ok(push(ben, bens));
+        ok(push(anna, annas));
+
+        assertThat(ok(get(ben, bens))).contains("does not build on v2", "\"plan\"");
+    }
+
+    @Test
     void a_folder_is_private_as_soon_as_its_artifact_has_readers() throws IOException {
         Path other = new TestTree().file("text", "other").writeFolder(folder.resolve("other"));
         ok(push(anna, other, "--readers", "ben"));
 
         assertThat(failed(anna.run("push", annas.toString()))).contains("private " + artifact);
+    }
+
+    @Test
+    void shares_says_how_to_serve_a_renamed_folder_again() throws IOException {
+        Path renamed = Files.move(annas, folder.resolve("renamed"));
+        assertThat(ok(annaTyping("").run("shares"))).contains(annas + " is missing", "push NEW-PATH " + artifact);
+
+        ok(push(anna, renamed));
+
+        assertThat(ok(annaTyping("").run("shares"))).doesNotContain(annas + " is missing");
     }
 
     @Test
