@@ -284,7 +284,7 @@ class FolderCommandsTest {
                 "get anna/none | artifact-not-found",
                 "get none | file-not-found",
                 "get anna/none --chunks 1 | usage",
-                "ls a/b/c | bad-reference"
+                "ls a/b/../c | bad-reference"
             })
     void a_mistake_gets_a_code(String line, String code) {
         var ran =

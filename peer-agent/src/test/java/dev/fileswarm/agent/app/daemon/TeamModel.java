@@ -79,6 +79,8 @@ final class TeamModel {
             boolean isRestored = !before.containsKey(path) && (!folder.wasPushed || differ(latest, folder.base, path));
             boolean stays = !asked.contains(path) || (isEdited && !isRestored);
             assertThat(after.get(path)).as(path).isEqualTo((stays ? before : latest).get(path));
+            // After an outdated push, an added file may undo a pushed deletion, and is named too.
+            if (folder.wasOverridden && !isEdited && !before.containsKey(path)) continue;
             assertThat(namedIn(notes).contains(path))
                     .as("whether %s is named in: %s", path, notes)
                     .isEqualTo(isEdited && asked.contains(path));
