@@ -34,6 +34,7 @@ class QueriesOnGivenStoreTest extends QueriesTest {
             "find feedWriters: filter {}",
             "find artifacts: filter {}",
             "find versions: filter {}",
+            "find listings: filter {}",
             "find writers: filter {}",
             "find readers: filter {}",
             "find pendingSuccessions: filter {}",
