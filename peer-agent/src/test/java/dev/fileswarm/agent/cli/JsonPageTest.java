@@ -136,6 +136,7 @@ class JsonPageTest {
             check(anna, "writers", "model", "add", "ben");
             check(anna, "writers", "model");
             check(anna, "readers", "model");
+            check(anna, "offer", model.resolve("weights").toString(), "--readers", "ben");
             check(anna, "untag", "model:beta");
             check(anna, "rm", "model:v1");
             try (StandInHub hub = new StandInHub()) {

@@ -20,13 +20,14 @@ final class FakeReaders {
     }
 
     Object set(String owner, String name, Map<String, Object> body) {
+        for (Object reader : (List<?>) body.get("readers")) entryOf((String) reader);
         lists.put(List.of(owner, name), (List<?>) body.get("readers"));
         return get(owner, name);
     }
 
     Object get(String owner, String name) {
         List<?> readers = namesOf(owner, name).stream()
-                .map(reader -> Map.of("name", reader, "key", tracker.peer((String) reader).key, "stale", false))
+                .map(reader -> entryOf((String) reader))
                 .toList();
         return Map.of(
                 "owner",
@@ -49,6 +50,13 @@ final class FakeReaders {
         Scope scope = Scope.ofVersion(owner, name, Map.of(Scope.ATTRIBUTE, saltOf(name)));
         Instant expiry = Instant.now().plus(Duration.ofDays(1));
         return Map.of("grant", Grant.issue(scope, PeerKey.parse(caller.key), 1, expiry, tracker.cluster::sign));
+    }
+
+    private Map<String, Object> entryOf(String reader) {
+        if (reader.startsWith("@")) return Map.of("name", reader, "stale", false);
+        FakeTracker.FakePeer peer = tracker.peer(reader);
+        if (peer == null) throw new FakeTracker.Refusal(404, "unknown-peer");
+        return Map.of("name", reader, "key", peer.key, "stale", false);
     }
 
     private List<?> namesOf(String owner, String name) {

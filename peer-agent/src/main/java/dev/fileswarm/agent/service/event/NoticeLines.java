@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service.event;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.service.offer.OfferNotice;
 import java.util.Locale;
 
 /** Notices as lines for people. What others wrote stands in them as it came: whoever prints takes care of the terminal. */
@@ -66,6 +67,11 @@ public final class NoticeLines {
             case Notice.TrackerGone gone ->
                 Advice.of("the tracker is unreachable (" + gone.why() + "); retrying, and still serving files");
             case Notice.TrackerBack _ -> Advice.of("reconnected to the tracker");
+            case Notice.Message message
+            when !message.broadcast() ->
+                OfferNotice.parse(message.from(), message.text())
+                        .map(offer -> Advice.of(message.from() + " ").and(offer.message()))
+                        .orElseGet(() -> of(notice));
             case Notice.ServeStarted started -> Advice.of(started.peer() + " is downloading " + started.file());
             case Notice.ServeFinished finished ->
                 Advice.of(String.format(

@@ -71,6 +71,19 @@ public final class Readers implements ReadersService {
     }
 
     @Override
+    public synchronized Optional<ReaderList> create(String artifact, List<String> readers) throws AgentException {
+        TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
+        boolean isUsed = call(
+                parse(artifact),
+                (owner, name) -> grants.isKnown(new Reference(owner, name, Reference.Tag.LATEST))
+                        || read(owner, name).isPresent()
+                        || tracker.artifacts().sequence(owner, name).lastNumber() > 0
+                        || tracker.artifacts().writers(owner, name).isPresent());
+        if (isUsed) return Optional.empty();
+        return Optional.of(replace(artifact, readers).list());
+    }
+
+    @Override
     public Change add(String artifact, String reader) throws AgentException {
         return change(artifact, (owner, name) -> tracker.artifacts().addReader(owner, name, reader));
     }
@@ -109,7 +122,8 @@ public final class Readers implements ReadersService {
         return grants.history().read(artifact);
     }
 
-    private Change change(String artifact, Call<ReaderList> edit) throws AgentException {
+    /** Synchronized, so that no change comes between the check and the write of {@link #create}. */
+    private synchronized Change change(String artifact, Call<ReaderList> edit) throws AgentException {
         return call(parse(artifact), (owner, name) -> {
             TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
             ReaderList former = read(owner, name).orElse(null);

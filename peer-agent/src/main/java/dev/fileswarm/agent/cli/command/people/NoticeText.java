@@ -23,8 +23,8 @@ public final class NoticeText {
     private NoticeText() {}
 
     static String of(NoticeEntry entry, Output output) {
-        return timeOf(entry) + "  "
-                + Printable.of(lineOf(entry.notice(), output).text());
+        Advice line = lineOf(entry.notice(), output);
+        return timeOf(entry) + "  " + Printable.of(output.wording(output.render(line), line.text()));
     }
 
     /** The notice alone. It may contain control characters. */

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.LimitOptions;
+import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
@@ -38,13 +39,14 @@ import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
         name = "offer",
-        description = "Share files with everyone",
+        description = "Share files with everyone, or with chosen readers",
         footer = {
             "",
             "Starts the agent in the background if needed. A bare name is looked up in the current folder, then in the one set with \"fileswarm setdir\". A folder is offered as separate files under their base names, without links and dot files; \"fileswarm push\" shares a folder as a whole.",
             "",
             "Examples:",
             "  fileswarm offer big.iso",
+            "  fileswarm offer review.pdf --readers ben",
             "  fileswarm offer ~/datasets",
             "  fileswarm offer film.mkv --chunks 10",
             "  fileswarm offer notes.txt --chunk-size 200B"
@@ -52,6 +54,13 @@ import picocli.CommandLine.Parameters;
 public final class OfferCommand extends Command {
     @Parameters(arity = "0..*", paramLabel = "FILE", description = "Files or folders.")
     List<Path> files = List.of();
+
+    @Option(
+            names = "--readers",
+            paramLabel = "LIST",
+            description =
+                    "Share only with these machines and groups, such as ben,@lab. Each named machine gets a message.")
+    List<String> readers = new ArrayList<>();
 
     @Option(names = "--chunks", paramLabel = "N", description = "Split into exactly N chunks.")
     Integer chunks;
@@ -81,13 +90,20 @@ public final class OfferCommand extends Command {
         OfferRequest request = request(missing);
         limits.requireSense();
         limits.requireNoAgent(agent());
+        if (!readers.isEmpty()) {
+            OffersToReaders offers = new OffersToReaders(invocation(), ReaderOptions.parse(readers));
+            return finish(offers.offer(request.paths(), limits, missing), missing);
+        }
         List<String> toOffer = pushOrExplainFolders(request.paths());
         if (toOffer.isEmpty()) {
             missing.endIfAny();
             return ExitStatus.OK;
         }
         OfferRequest rest = new OfferRequest(toOffer, request.chunks(), request.chunkSize(), sha1, false);
-        OfferReport report = offer(agent().start(limits), rest);
+        return finish(offer(agent().start(limits), rest), missing);
+    }
+
+    private ExitStatus finish(OfferReport report, FailuresAmongMany missing) {
         missing.endIfAny();
         output().result(RecordFields.of(report));
         return report.refused() == 0 ? ExitStatus.OK : ExitStatus.FAILED;
@@ -149,6 +165,10 @@ public final class OfferCommand extends Command {
     private OfferRequest request(FailuresAmongMany missing) {
         if (chunks != null && chunkSize != null) {
             throw CommandFailure.usage("--chunks cannot be combined with --chunk-size", "leave one of them out");
+        }
+        if (!readers.isEmpty() && (chunks != null || chunkSize != null || sha1)) {
+            throw CommandFailure.usage(
+                    "--chunks, --chunk-size and --sha1 do not apply to an offer with --readers", "leave them out");
         }
         if (chunks != null && chunks < 1) {
             throw CommandFailure.usage("invalid value " + chunks + " for --chunks", "give 1 or more");

@@ -6,11 +6,13 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
 import dev.fileswarm.agent.sharing.tree.work.KnownVersion;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.Scope;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -164,7 +166,15 @@ public record TreeCopy(
     /** Whether a word of {@code withdraw} names this copy: exactly, by a path above it, or by the artifact's bare name. */
     boolean isNamedBy(String word) {
         if (word.startsWith("/")) return Path.of(path).startsWith(word);
-        return isNamedExactlyBy(word) || artifact.endsWith("/" + word);
+        return isNamedExactlyBy(word) || artifact.endsWith("/" + word) || isPrivateOfferOf(word);
+    }
+
+    private boolean isPrivateOfferOf(String fileName) {
+        return origin == Origin.PUSHED
+                && scopeId != null
+                && path.endsWith("/" + fileName)
+                && OfferNames.isArtifactOf(
+                        fileName, Reference.parse(artifact).name().value());
     }
 
     boolean isWithdrawnBy(List<String> words) {

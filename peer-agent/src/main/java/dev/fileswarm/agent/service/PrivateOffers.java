@@ -1,0 +1,192 @@
+package dev.fileswarm.agent.service;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.offer.OfferNames;
+import dev.fileswarm.agent.service.offer.OfferNotice;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Gives a file to chosen readers: pushes it as a private artifact of its own, and sends each machine an {@link OfferNotice}. Thread-safe. */
+@NullMarked
+public record PrivateOffers(AgentService agent) {
+    /** Marks the versions of offers. */
+    private static final String ATTRIBUTE = "offer";
+
+    /** Later names get a random number, so that a common file name does not cost a request for each earlier offer. */
+    private static final int COUNTED_NAMES = 9;
+
+    private static final int MAX_ATTEMPTS = 20;
+
+    /**
+     * A file that is now offered.
+     *
+     * @param notified the machines that were sent the notice
+     */
+    public record Result(PushReport push, OfferNotice notice, List<String> readers, List<String> notified) {}
+
+    /**
+     * Offers one file. The listener gets a warning for each reader that was not notified.
+     *
+     * @param path absolute
+     * @param readers {@code NAME} or {@code @GROUP}; at least one
+     */
+    public Result offer(Path path, List<String> readers, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (readers.isEmpty())
+            throw ErrorCode.USAGE.exception(
+                    "a private offer needs readers", "name machines and groups, such as @gpu,ben");
+        Path file = requireFile(path, readers);
+        String fileName = String.valueOf(file.getFileName());
+        List<FolderStatus> copies = agent.trees().foldersAt(file.toString());
+        Optional<ReaderList> earlier = findEarlierOffer(copies, readers);
+        ReaderList list = earlier.isPresent() ? earlier.get() : createArtifact(fileName, readers);
+        PushReport push = agent.trees().push(request(file, list.name()), listener);
+
+        OfferNotice notice = new OfferNotice(push.version().artifact().toString(), OfferNames.saved(fileName));
+        if (!notice.fileName().equals(fileName))
+            listener.on(
+                    new AgentEvent.Note("readers save " + Printable.escaped(fileName) + " as " + notice.fileName()));
+        Consumer<String> warnings = text -> listener.on(new AgentEvent.Warning(text));
+        warnIfPublic(file, copies, warnings);
+        List<String> names =
+                list.readers().stream().map(ReaderList.Reader::name).toList();
+        return new Result(push, notice, names, notifyReaders(list, notice, warnings));
+    }
+
+    /** Checks before a name is taken, because a name stays private for good. */
+    private static Path requireFile(Path path, List<String> readers) throws AgentException, IOException {
+        String shown = Printable.escaped(path.toString());
+        if (Files.notExists(path)) throw ErrorCode.FILE_NOT_FOUND.exception("no such file: " + shown, "check the path");
+        if (Files.isDirectory(path))
+            throw ErrorCode.FILE_REFUSED.exception(
+                    shown + " is a folder, and a private offer is one file",
+                    Advice.of("push it under a new name: ")
+                            .command("push " + ShellWord.of(path) + " NAME --readers "
+                                    + ShellWord.of(String.join(",", readers))));
+        if (!Files.isReadable(path))
+            throw ErrorCode.FILE_REFUSED.exception("cannot read " + shown, "check its permissions");
+        if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
+            throw ErrorCode.FILE_REFUSED.exception(shown + " is a link, a pipe or a device", "name a regular file");
+        return path.toRealPath();
+    }
+
+    /** Finds the artifact of an offer of the same file that exactly these readers can still read. */
+    private Optional<ReaderList> findEarlierOffer(List<FolderStatus> copies, List<String> readers)
+            throws AgentException, IOException, InterruptedException {
+        for (FolderStatus copy : copies) {
+            if (!copy.isPrivate() || copy.lastPush() == null) continue;
+            Optional<ReaderList> list =
+                    agent.readers().find(copy.artifact()).filter(found -> admitsExactly(found, readers));
+            if (list.isPresent() && isOwnOffer(list.get())) return list;
+        }
+        return Optional.empty();
+    }
+
+    private static boolean admitsExactly(ReaderList list, List<String> readers) {
+        return list.readers().stream().noneMatch(reader -> reader.stale() && reader.key() != null)
+                && lowerCase(list.readers().stream().map(ReaderList.Reader::name))
+                        .equals(lowerCase(readers.stream()));
+    }
+
+    private static Set<String> lowerCase(Stream<String> names) {
+        return names.map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+    }
+
+    /** Writers can read too, so an artifact that has had one no longer counts. */
+    private boolean isOwnOffer(ReaderList list) throws AgentException, IOException, InterruptedException {
+        String artifact = list.owner() + "/" + list.name();
+        try {
+            return list.owner().equalsIgnoreCase(agent.status().name())
+                    && agent.trees().versions(artifact, 1).stream()
+                            .anyMatch(version -> version.attributes().containsKey(ATTRIBUTE))
+                    && agent.trees().writers(artifact).isEmpty();
+        } catch (AgentException e) {
+            if (e.kind() == AgentException.Kind.NOT_FOUND) return false;
+            throw e;
+        }
+    }
+
+    private ReaderList createArtifact(String fileName, List<String> readers) throws AgentException, IOException {
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+            int number = attempt <= COUNTED_NAMES
+                    ? attempt
+                    : ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
+            Optional<ReaderList> list = agent.readers().create(OfferNames.artifact(fileName, number), readers);
+            if (list.isPresent()) return list.get();
+        }
+        throw ErrorCode.FILE_REFUSED.exception(
+                "found no unused artifact name for " + Printable.escaped(fileName), "rename the file");
+    }
+
+    private static PushRequest request(Path file, String name) {
+        return new PushRequest(
+                file.toString(),
+                name,
+                "",
+                List.of(),
+                LinkPolicy.INSIDE_ONLY,
+                /* snapshot= */ false,
+                /* rehash= */ false,
+                Map.of(ATTRIBUTE, "1"),
+                /* move= */ false);
+    }
+
+    private void warnIfPublic(Path file, List<FolderStatus> copies, Consumer<String> warnings)
+            throws AgentException, IOException {
+        String shown = Printable.escaped(file.toString());
+        // The name of an artifact's share has its owner.
+        if (agent.shares().stream()
+                .anyMatch(share ->
+                        share.path().equals(file.toString()) && !share.name().contains("/")))
+            warnings.accept(shown + " is still offered to every machine too; withdraw it, and repeat this offer");
+        for (FolderStatus copy : copies) {
+            if (!copy.isPrivate())
+                warnings.accept(shown + " was also published to every machine, as " + copy.artifact());
+        }
+    }
+
+    private List<String> notifyReaders(ReaderList list, OfferNotice notice, Consumer<String> warnings)
+            throws IOException {
+        List<String> notified = new ArrayList<>();
+        for (ReaderList.Reader reader : list.readers()) {
+            String unsent = reader.name() + " got no message, so pass the command on yourself: ";
+            if (reader.stale()) {
+                warnings.accept(reader.name() + " gives no access: " + reader.whyStale());
+            } else if (reader.key() == null) {
+                warnings.accept(unsent + "only the operator can list a group's machines");
+            } else if (!reader.name().equalsIgnoreCase(list.owner())) {
+                try {
+                    agent.people().message(reader.name(), notice.message().text());
+                    notified.add(reader.name());
+                } catch (AgentException e) {
+                    warnings.accept(unsent + e.getMessage());
+                }
+            }
+        }
+        return notified;
+    }
+}

@@ -1,0 +1,136 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import static dev.fileswarm.agent.cli.AgentHomes.succeed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.fileswarm.agent.cli.AgentHomes;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.protocol.TrackerFeature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code offer --readers}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(60)
+@Tag("slow")
+class PrivateOffersTest {
+    private AgentHomes homes;
+    private CommandLineRunner anna;
+    private CommandLineRunner ben;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        homes = new AgentHomes(folder);
+        anna = homes.online("anna");
+        ben = homes.online("ben");
+        homes.registered("carl");
+    }
+
+    @AfterAll
+    void stop() throws InterruptedException {
+        homes.stop();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = anna.home().resolveSibling(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+
+    private CommandLineRunner.Ran offer(String file, String readers) {
+        var ran = anna.run("offer", file, "--readers", readers);
+        assertThat(ran.status()).as(ran.err()).isZero();
+        return ran;
+    }
+
+    @Test
+    void an_offline_reader_gets_the_command_and_then_the_offered_bytes() throws IOException {
+        CommandLineRunner dora = homes.registered("dora");
+        write("50%.txt", "first");
+        assertThat(offer("50%.txt", "dora").out())
+                .isEqualTo("offered 50%.txt  5 B, only to dora\nsent to dora: fileswarm get anna/50_.txt -o 50%.txt\n");
+        write("50%.txt", "second");
+
+        homes.start(dora, "dora");
+        await().until(() -> dora.run("inbox")
+                .out()
+                .contains("anna: shared a file with you: fileswarm get anna/50_.txt -o 50%.txt"));
+        succeed(dora, "get", "anna/50_.txt", "-o", "50%.txt");
+        assertThat(dora.home().resolveSibling("50%.txt")).hasContent("first");
+        assertThat(ben.run("get", "anna/50_.txt", "--give-up-after", "1s").status())
+                .isNotZero();
+
+        offer("50%.txt", "Dora");
+        succeed(dora, "get", "anna/50_.txt", "-o", "50%.txt");
+        assertThat(dora.home().resolveSibling("50%.txt")).hasContent("second");
+    }
+
+    @Test
+    void other_readers_and_other_files_get_other_artifacts_and_withdraw_ends_all() throws IOException {
+        write("pay.txt", "one");
+        write("old/pay.txt", "two");
+        var concurrent = CompletableFuture.supplyAsync(() -> offer("pay.txt", "ben"), Thread::startVirtualThread);
+        assertThat(offer("pay.txt", "carl").out() + concurrent.join().out())
+                .contains("anna/pay.txt\n", "anna/pay-2.txt -o pay.txt");
+        assertThat(offer("old/pay.txt", "ben").out()).contains("anna/pay-3.txt");
+
+        succeed(anna, "withdraw", "pay.txt");
+        assertThat(anna.run("shares").out()).doesNotContain("anna/pay");
+    }
+
+    @Test
+    void an_artifact_that_is_public_or_pushed_by_hand_or_has_a_writer_is_left_alone() throws IOException {
+        write("plan", "plan");
+        succeed(anna, "offer", "plan");
+        succeed(anna, "push", "plan");
+        succeed(anna, "push", "plan", "plan-2", "--readers", "ben");
+        succeed(anna, "writers", "plan-3", "add", "carl");
+
+        var ran = offer("plan", "ben");
+        assertThat(ran.out()).contains("anna/plan-4");
+        assertThat(ran.err()).contains("still offered to every machine", "to every machine, as anna/plan");
+
+        succeed(anna, "writers", "plan-4", "add", "carl");
+        assertThat(offer("plan", "ben").out()).contains("anna/plan-5");
+    }
+
+    @Test
+    void a_tracker_without_readers_gets_nothing(@TempDir Path folder) throws Exception {
+        AgentHomes earlier = new AgentHomes(folder);
+        earlier.tracker().features = EnumSet.complementOf(EnumSet.of(TrackerFeature.READERS));
+        try {
+            CommandLineRunner eve = earlier.online("eve");
+            var ran = eve.run("offer", write("draft", "draft").toString(), "--readers", "@lab");
+
+            assertThat(ran.err()).contains("too old for private artifacts");
+            assertThat(eve.run("shares").out()).doesNotContain("draft");
+        } finally {
+            earlier.stop();
+        }
+    }
+
+    @Test
+    void a_wrong_reader_shares_nothing_and_a_wrong_file_does_not_stop_the_others() throws IOException {
+        write("notes/.memo", "memo");
+        assertThat(anna.run("offer", "notes/.memo", "--readers", "ben,nobody").status())
+                .isEqualTo(3);
+        assertThat(anna.run("offer", "notes/.memo", "--readers", "").status()).isEqualTo(2);
+        assertThat(anna.run("shares").out()).doesNotContain("memo");
+
+        var ran = anna.run("offer", "notes", "missing", "notes/.memo", "--readers", "ben,@lab,anna");
+        assertThat(ran.status()).isNotZero();
+        assertThat(ran.err()).contains("is a folder", "missing", "@lab got no message", "readers save .memo as memo");
+        assertThat(ran.out()).contains("sent to ben: fileswarm get anna/memo\n");
+    }
+}
