@@ -2,7 +2,6 @@ package dev.fileswarm.tracker.rollout;
 
 import dev.fileswarm.agent.fleet.serving.state.Verdict;
 import dev.fileswarm.agent.fleet.serving.state.Wait;
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.fleet.subscription.state.Action;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.ConsumerView;
@@ -16,7 +15,9 @@ import dev.fileswarm.agent.fleet.subscription.state.SubscriberMachine;
 import dev.fileswarm.agent.fleet.subscription.state.SubscriberState;
 import dev.fileswarm.agent.fleet.subscription.state.Target;
 import dev.fileswarm.agent.service.subscription.Attachment;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Attachments;
 import dev.fileswarm.protocol.rollout.Health;
@@ -38,8 +39,11 @@ import java.util.Set;
 final class SimulatedAgent {
 
     private static final Reference MODEL = Reference.parse("anna/model");
-    private static final Subscription WITH_HOOK =
-            new Subscription("anna/model", "/srv/model", SimulatedFolder.KEEP, null, "reload", 60, false);
+    private static final Subscription WITH_HOOK = Subscription.of(
+            "anna/model",
+            "/srv/model",
+            StorageOptions.keeping(SimulatedFolder.KEEP),
+            new WorkloadOptions("reload", null, null, 60));
     private static final Subscription ATTACHABLE =
             Subscription.of("anna/model", "/srv/model").asAttachable();
 
@@ -124,18 +128,7 @@ final class SimulatedAgent {
     }
 
     private static Subscription running(WorkloadOptions options) {
-        return new Subscription(
-                "anna/model",
-                "/srv/model",
-                SimulatedFolder.KEEP,
-                null,
-                options.onUpdate(),
-                options.timeoutSeconds(),
-                false,
-                false,
-                false,
-                options.check(),
-                options.server());
+        return Subscription.of("anna/model", "/srv/model", StorageOptions.keeping(SimulatedFolder.KEEP), options);
     }
 
     /** A crash, after which only the folder is left. */

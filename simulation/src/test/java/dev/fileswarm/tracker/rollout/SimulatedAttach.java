@@ -7,8 +7,8 @@ import dev.fileswarm.agent.fleet.attach.server.RosterConnection;
 import dev.fileswarm.agent.fleet.attach.state.ConsumerAction;
 import dev.fileswarm.agent.fleet.attach.state.ConsumerMachine;
 import dev.fileswarm.agent.fleet.attach.state.ConsumerState;
+import dev.fileswarm.agent.fleet.serving.state.ServerMachine;
 import dev.fileswarm.agent.fleet.serving.state.Verdict;
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
 import dev.fileswarm.agent.fleet.subscription.state.ConsumerView;
 import dev.fileswarm.agent.fleet.subscription.state.Event;
@@ -16,6 +16,7 @@ import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.fleet.subscription.state.Status;
 import dev.fileswarm.agent.service.subscription.Attachment;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import java.time.Instant;
@@ -162,7 +163,11 @@ final class SimulatedAttach implements Clock {
         connection = new RosterConnection(
                 roster,
                 new Message.Hello(
-                        "pod", state.settled(), options.timeoutSeconds(), Message.Role.SERVER, options.extraSeconds()),
+                        "pod",
+                        state.settled(),
+                        options.timeoutSeconds(),
+                        Message.Role.SERVER,
+                        options.extraSeconds(ServerMachine.PORT_TIMEOUT)),
                 next -> request = next);
         report(health);
     }

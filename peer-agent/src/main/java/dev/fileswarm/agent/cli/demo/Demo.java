@@ -14,9 +14,11 @@ import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.SubscriberProgress;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,14 +141,8 @@ public final class Demo implements AutoCloseable {
     }
 
     private void subscribe(String name) throws IOException, InterruptedException, AgentException {
-        Subscription subscription = new Subscription(
-                REFERENCE,
-                into(name).toString(),
-                Subscription.DEFAULT_KEEP,
-                /* maxBytes= */ null,
-                DemoModel.HOOK,
-                Subscription.DEFAULT_HOOK_TIMEOUT.toSeconds(),
-                /* outsideLinks= */ false);
+        Subscription subscription = Subscription.of(
+                REFERENCE, into(name).toString(), StorageOptions.DEFAULT, WorkloadOptions.ofHook(DemoModel.HOOK));
         agent(name).subscriptions().subscribe(subscription);
         say(name, Advice.of("$ ").command("subscribe " + REFERENCE + " --into srv"));
     }

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.SubscriptionFields;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,24 +73,28 @@ public final class ConfiguredSubscriptions {
 
     private Subscription parse() {
         table.keySet().forEach(ConfiguredSubscriptions::requireKnown);
-        return new Subscription(
-                required("artifact"),
-                BucketPath.isMeant(required("into"))
-                        ? required("into")
-                        : Tilde.expand(Path.of(required("into")), userHome).toString(),
-                text("keep").map(ConfiguredSubscriptions::count).orElse(Subscription.DEFAULT_KEEP),
-                text("max-size").map(size -> Sizes.parse(size, "max-size")).orElse(null),
-                text("on-update").orElse(null),
-                text("hook-timeout")
-                        .map(time -> Times.parse("hook-timeout", time))
-                        .orElse(Subscription.DEFAULT_HOOK_TIMEOUT)
-                        .toSeconds(),
-                flag("outside-links"),
-                flag("archive"),
-                flag("attachable"),
-                check(),
-                null,
-                flag("no-hard-links"));
+        return new SubscriptionFields(
+                        required("artifact"),
+                        BucketPath.isMeant(required("into"))
+                                ? required("into")
+                                : Tilde.expand(Path.of(required("into")), userHome)
+                                        .toString(),
+                        text("keep").map(ConfiguredSubscriptions::count).orElse(Subscription.DEFAULT_KEEP),
+                        text("max-size")
+                                .map(size -> Sizes.parse(size, "max-size"))
+                                .orElse(null),
+                        text("on-update").orElse(null),
+                        text("hook-timeout")
+                                .map(time -> Times.parse("hook-timeout", time))
+                                .orElse(Subscription.DEFAULT_HOOK_TIMEOUT)
+                                .toSeconds(),
+                        flag("outside-links"),
+                        flag("archive"),
+                        flag("attachable"),
+                        check(),
+                        null,
+                        flag("no-hard-links"))
+                .parse();
     }
 
     private @Nullable HealthCheck check() {

@@ -62,7 +62,7 @@ public final class AgentMetrics {
 
     /** A check alone does not count, since readiness may hold back the server that it asks. */
     private static boolean isReady(SubscriptionStatus status) {
-        if (status.subscription().server() != null)
+        if (status.subscription().workload().server() != null)
             return status.serving() != null && status.serving().isReady();
         return status.subscription().archive() || status.settledVersion() != null;
     }

@@ -72,9 +72,8 @@ public record SubscriptionList(
         }
 
         private static int formatOf(List<Subscription> all) {
-            if (all.stream().anyMatch(one -> one.check() != null && one.check().startup() != null))
-                return FORMAT_WITH_STARTUP_CHECKS;
-            if (all.stream().anyMatch(one -> one.pinsVersion() || one.check() != null))
+            if (all.stream().anyMatch(one -> one.workload().hasStartupCheck())) return FORMAT_WITH_STARTUP_CHECKS;
+            if (all.stream().anyMatch(one -> one.pinsVersion() || one.workload().check() != null))
                 return FORMAT_WITH_PINS_OR_CHECKS;
             return all.stream().anyMatch(Subscription::attachable) ? FORMAT_WITH_ATTACHABLE : FORMAT;
         }

@@ -71,9 +71,9 @@ public record SupervisorLease(Path path) {
                 read(path.resolve(ACTIVE)).or(() -> read(path.resolve(ENDED))).orElse(null);
         StoredJson.write(path.resolve(ACTIVE), next);
         return last == null
-                || !Objects.equals(last.onUpdate(), next.onUpdate())
-                || !Objects.equals(last.check(), next.check())
-                || !Objects.equals(last.server(), next.server());
+                || !Objects.equals(last.workload().onUpdate(), next.workload().onUpdate())
+                || !Objects.equals(last.workload().check(), next.workload().check())
+                || !Objects.equals(last.workload().server(), next.workload().server());
     }
 
     void end() throws IOException {

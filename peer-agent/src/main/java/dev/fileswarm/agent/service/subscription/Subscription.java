@@ -1,8 +1,7 @@
 package dev.fileswarm.agent.service.subscription;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
@@ -11,216 +10,161 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A machine's standing order to keep a folder at the version that a tag points to, or at one pinned version.
- *
- * @param reference a {@link TagPattern}
- * @param folder an absolute path, or for an archive a {@link BucketPath}
- * @param keep how many versions stay on disk, the current one included
- * @param maxBytes the size of the largest version that is accepted; null for no limit
- * @param onUpdate the shell command that runs after a switch; null for none
- * @param outsideLinks whether links that leave the tree are allowed
- * @param archive whether the machine only keeps and serves copies; {@code keep} then counts those beyond the tagged ones and the rollback targets
- * @param attachable whether other programs can attach to the folder, to hold a version and to judge a switch
- * @param server runs only in the process of {@code subscribe --run}, and the subscription ends with that
- * @param noHardLinks whether each version has its own copy of every file
- */
+/** A machine's standing order to keep versions of an artifact. Its JSON is that of {@link SubscriptionFields}. */
 @NullMarked
-public record Subscription(
-        String reference,
-        String folder,
-        int keep,
-        @Nullable Long maxBytes,
-        @Nullable String onUpdate,
-        long hookTimeoutSeconds,
-        boolean outsideLinks,
+public sealed interface Subscription {
+    int DEFAULT_KEEP = 2;
+    Duration DEFAULT_HOOK_TIMEOUT = Duration.ofMinutes(5);
 
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean archive,
-
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean attachable,
-
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable HealthCheck check,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ServerCommand server,
-
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean noHardLinks) {
-    public static final int DEFAULT_KEEP = 2;
-    public static final Duration DEFAULT_HOOK_TIMEOUT = Duration.ofMinutes(5);
-
-    public Subscription {
-        if (reference == null || folder == null)
-            throw new IllegalArgumentException("a reference and a folder are needed");
-        // Without a tag, an archive follows all tags.
-        reference = TagPattern.parse(reference) + (archive && reference.endsWith(":latest") ? ":latest" : "");
-        if (archive && TagPattern.parse(reference).selector() instanceof Reference.Version)
-            throw new IllegalArgumentException("an archive follows tags, so it cannot be pinned to a version");
-        if (archive && onUpdate != null)
-            throw new IllegalArgumentException("an archive uses no version, so it cannot have a hook");
-        if (archive && (check != null || server != null))
-            throw new IllegalArgumentException("an archive uses no version, so it cannot have a check or a server");
-        if (server != null && TagPattern.parse(reference).name() == null)
-            throw new IllegalArgumentException("a server runs on one artifact, so it cannot follow OWNER/*");
-        if (archive && attachable)
-            throw new IllegalArgumentException("an archive has no live version, so it cannot be attachable");
-        if (BucketPath.isMeant(folder)) {
-            if (!archive) throw new IllegalArgumentException("only an archive can be in a bucket");
-            folder = BucketPath.parse(folder).toString();
-        } else {
-            if (!Path.of(folder).isAbsolute())
-                throw new IllegalArgumentException("the folder must be an absolute path");
-            folder = Path.of(folder).normalize().toString();
+    /** Keeps a folder at the version that a tag points to, or at one pinned version. */
+    record Live(String reference, String folder, StorageOptions storage, WorkloadOptions workload, boolean attachable)
+            implements Subscription {
+        public Live {
+            TagPattern pattern = TagPattern.parse(reference);
+            if (workload.server() != null && pattern.name() == null)
+                throw new IllegalArgumentException("a server runs on one artifact, so it cannot follow OWNER/*");
+            if (BucketPath.isMeant(folder)) throw new IllegalArgumentException("only an archive can be in a bucket");
+            reference = pattern.toString();
+            folder = normalized(folder);
         }
-        if (keep < 1) throw new IllegalArgumentException("at least 1 version must be kept");
-        if (hookTimeoutSeconds < 1) throw new IllegalArgumentException("the hook's timeout must be at least 1 second");
-        if (onUpdate != null && onUpdate.isBlank()) throw new IllegalArgumentException("the hook's command is empty");
+
+        public Live asAttachable() {
+            return new Live(reference, folder, storage, workload, /* attachable= */ true);
+        }
     }
 
-    /** A subscription whose versions may share files. */
-    public Subscription(
-            String reference,
-            String folder,
-            int keep,
-            @Nullable Long maxBytes,
-            @Nullable String onUpdate,
-            long hookTimeoutSeconds,
-            boolean outsideLinks,
-            boolean archive,
-            boolean attachable,
-            @Nullable HealthCheck check,
-            @Nullable ServerCommand server) {
-        this(
-                reference,
-                folder,
-                keep,
-                maxBytes,
-                onUpdate,
-                hookTimeoutSeconds,
-                outsideLinks,
-                archive,
-                attachable,
-                check,
-                server,
-                /* noHardLinks= */ false);
-    }
+    /** Keeps and serves copies, and makes no version live. Without a tag, it follows all tags. */
+    record Archive(String reference, String folder, StorageOptions storage) implements Subscription {
+        public Archive {
+            TagPattern pattern = TagPattern.parse(reference);
+            if (pattern.selector() instanceof Reference.Version)
+                throw new IllegalArgumentException("an archive follows tags, so it cannot be pinned to a version");
+            reference = pattern + (reference.endsWith(":latest") ? ":latest" : "");
+            folder = BucketPath.isMeant(folder) ? BucketPath.parse(folder).toString() : normalized(folder);
+        }
 
-    /** A subscription that is neither an archive nor attachable. */
-    public Subscription(
-            String reference,
-            String folder,
-            int keep,
-            @Nullable Long maxBytes,
-            @Nullable String onUpdate,
-            long hookTimeoutSeconds,
-            boolean outsideLinks) {
-        this(
-                reference,
-                folder,
-                keep,
-                maxBytes,
-                onUpdate,
-                hookTimeoutSeconds,
-                outsideLinks,
-                /* archive= */ false,
-                /* attachable= */ false,
-                null,
-                null);
+        @Override
+        public WorkloadOptions workload() {
+            return WorkloadOptions.NONE;
+        }
+
+        @Override
+        public boolean attachable() {
+            return false;
+        }
     }
 
     /** A subscription with the default settings, and no hook. */
-    public static Subscription of(String reference, String folder) {
-        return new Subscription(reference, folder, DEFAULT_KEEP, null, null, DEFAULT_HOOK_TIMEOUT.toSeconds(), false);
+    static Live of(String reference, String folder) {
+        return of(reference, folder, StorageOptions.DEFAULT, WorkloadOptions.NONE);
     }
 
-    public Subscription asAttachable() {
-        return attachableWith(onUpdate, check, server);
+    static Live of(String reference, String folder, StorageOptions storage, WorkloadOptions workload) {
+        return new Live(reference, folder, storage, workload, /* attachable= */ false);
+    }
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Subscription fromFields(SubscriptionFields fields) {
+        return fields.parse();
+    }
+
+    @JsonValue
+    default SubscriptionFields toFields() {
+        return SubscriptionFields.of(this);
+    }
+
+    private static String normalized(String folder) {
+        if (!Path.of(folder).isAbsolute()) throw new IllegalArgumentException("the folder must be an absolute path");
+        return Path.of(folder).normalize().toString();
+    }
+
+    /** A {@link TagPattern}. */
+    String reference();
+
+    /** An absolute path, or for an archive also a {@link BucketPath}. */
+    String folder();
+
+    StorageOptions storage();
+
+    /** A server runs only in the process of {@code subscribe --run}, and the subscription ends with that. */
+    WorkloadOptions workload();
+
+    /** Whether other programs can attach to the folder, to hold a version and to judge a switch. */
+    boolean attachable();
+
+    default boolean archive() {
+        return this instanceof Archive;
     }
 
     /** What the agent follows while another process attaches to run the hook, the check and the server. */
-    public Subscription forAttachedServer() {
-        return attachableWith(null, null, null);
-    }
-
-    private Subscription attachableWith(
-            @Nullable String onUpdate, @Nullable HealthCheck check, @Nullable ServerCommand server) {
-        return new Subscription(
-                reference,
-                folder,
-                keep,
-                maxBytes,
-                onUpdate,
-                hookTimeoutSeconds,
-                outsideLinks,
-                archive,
-                /* attachable= */ true,
-                check,
-                server,
-                noHardLinks);
+    default Subscription forAttachedServer() {
+        WorkloadOptions onlyTimeout =
+                new WorkloadOptions(null, null, null, workload().timeoutSeconds());
+        return new Live(reference(), folder(), storage(), onlyTimeout, /* attachable= */ true);
     }
 
     /** Whether the subscription has a health of its own. */
-    public boolean monitorsHealth() {
-        return check != null || server != null;
+    default boolean monitorsHealth() {
+        return workload().monitorsHealth();
     }
 
     /** Whether a hook, a check or a server of its own judges each switch. */
-    public boolean judgesSwitches() {
-        return onUpdate != null || monitorsHealth();
+    default boolean judgesSwitches() {
+        return workload().judgesSwitches();
     }
 
     /** Whether only the hooks of attached programs judge a switch. */
-    public boolean reliesOnAttachedHooks() {
-        return attachable && !judgesSwitches();
+    default boolean reliesOnAttachedHooks() {
+        return attachable() && !judgesSwitches();
     }
 
-    public TagPattern pattern() {
-        return TagPattern.parse(reference);
+    default TagPattern pattern() {
+        return TagPattern.parse(reference());
     }
 
     /** Whether the reference names a version. The tracker does not hear of such a subscription. */
-    public boolean pinsVersion() {
+    default boolean pinsVersion() {
         return pattern().selector() instanceof Reference.Version;
     }
 
     /** Empty for an archive of all tags, and for a pin. */
-    public Optional<Reference.Tag> followedTag() {
-        if (archive && !reference.contains(":")) return Optional.empty();
+    default Optional<Reference.Tag> followedTag() {
+        if (archive() && !reference().contains(":")) return Optional.empty();
         return pattern().selector() instanceof Reference.Tag tag ? Optional.of(tag) : Optional.empty();
     }
 
     /** Empty for a subscription in a folder. */
-    public Optional<BucketPath> bucket() {
-        return BucketPath.isMeant(folder) ? Optional.of(BucketPath.parse(folder)) : Optional.empty();
+    default Optional<BucketPath> bucket() {
+        return BucketPath.isMeant(folder()) ? Optional.of(BucketPath.parse(folder())) : Optional.empty();
     }
 
     /** The folder or the prefix of one of the covered artifacts. */
-    public String locationOf(ArtifactName name) {
+    default String locationOf(ArtifactName name) {
         return bucket().isPresent()
-                ? folder + "/" + pattern().owner().lowerCase() + "/" + name
+                ? folder() + "/" + pattern().owner().lowerCase() + "/" + name
                 : folderOf(name).toString();
     }
 
     /** Not for an archive in a bucket. */
-    public Path folderPath() {
-        if (bucket().isPresent()) throw new IllegalStateException(folder + " is no folder");
-        return Path.of(folder);
+    default Path folderPath() {
+        if (bucket().isPresent()) throw new IllegalStateException(folder() + " is no folder");
+        return Path.of(folder());
     }
 
     /** The folder that holds {@code current} for one of the covered artifacts. */
-    public Path folderOf(ArtifactName name) {
+    default Path folderOf(ArtifactName name) {
         return pattern().name() == null ? folderPath().resolve(name.value()) : folderPath();
     }
 
     /** Whether both cannot exist on one machine: a tag has one folder, an artifact one archive, and a folder one subscription. */
-    public boolean conflictsWith(Subscription other) {
-        boolean followsSame =
-                archive ? pattern().hasArtifactsOf(other.pattern()) : pattern().equals(other.pattern());
-        if (archive == other.archive && followsSame) return true;
+    default boolean conflictsWith(Subscription other) {
+        boolean followsSame = archive()
+                ? pattern().hasArtifactsOf(other.pattern())
+                : pattern().equals(other.pattern());
+        if (archive() == other.archive() && followsSame) return true;
         if (bucket().isPresent() || other.bucket().isPresent()) return false; // each artifact has its own prefix
-        return folder.equals(other.folder) || fillsFolderOf(other) || other.fillsFolderOf(this);
+        return folder().equals(other.folder()) || fillsFolderOf(other) || other.fillsFolderOf(this);
     }
 
     /** Whether this is a wildcard that would put another tag of the other's artifact into the other's folder. */
@@ -228,8 +172,8 @@ public record Subscription(
         TagPattern named = other.pattern();
         return named.name() != null
                 && pattern().owner().equals(named.owner())
-                && (archive != other.archive
-                        || (!archive && !pattern().selector().equals(named.selector())))
+                && (archive() != other.archive()
+                        || (!archive() && !pattern().selector().equals(named.selector())))
                 && pattern().name() == null
                 && folderOf(named.name()).equals(other.folderPath());
     }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.TrackerFeature;
@@ -42,6 +43,6 @@ class ArchiveCompatibilityTest extends SubscriberFixture {
     }
 
     private void archive() throws Exception {
-        ben().subscribe(new Subscription(APP, into.toString(), 2, null, null, 60, false, true, false, null, null));
+        ben().subscribe(new Subscription.Archive(APP, into.toString(), StorageOptions.DEFAULT));
     }
 }

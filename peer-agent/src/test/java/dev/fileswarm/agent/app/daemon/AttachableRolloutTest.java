@@ -2,7 +2,9 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.rollout.State;
 import java.util.EnumSet;
@@ -81,7 +83,9 @@ class AttachableRolloutTest extends SubscriberFixture {
     }
 
     private void subscribeAttachable(String hook) throws Exception {
-        ben().subscribe(new Subscription(APP, into.toString(), 2, null, hook, 60, false).asAttachable());
+        ben().subscribe(Subscription.of(
+                        APP, into.toString(), StorageOptions.DEFAULT, new WorkloadOptions(hook, null, null, 60))
+                .asAttachable());
     }
 
     private void downgradeTracker() {

@@ -7,7 +7,9 @@ import dev.fileswarm.agent.base.libc.FolderLock;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +49,9 @@ class AttachedConsumersTest extends SubscriberFixture {
     }
 
     private void subscribeAttachable() throws Exception {
-        ben().subscribe(new Subscription(APP, into.toString(), 1, null, null, 60, false).asAttachable());
+        ben().subscribe(Subscription.of(
+                        APP, into.toString(), StorageOptions.keeping(1), new WorkloadOptions(null, null, null, 60))
+                .asAttachable());
     }
 
     private void goLive() throws Exception {

@@ -6,8 +6,10 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import dev.fileswarm.agent.tracker.FakeTracker;
@@ -142,7 +144,7 @@ class InheritedFolderTest extends SubscriberFixture {
                 ? FakeTracker.problem(404, "version-not-found", "Removed.")
                 : null);
 
-        carla().subscribe(new Subscription(APP, into.toString(), 3, null, null, 60, false));
+        carla().subscribe(Subscription.of(APP, into.toString(), StorageOptions.keeping(3), WorkloadOptions.NONE));
 
         // The versions are examined from the newest.
         if (forged.equals("nothing")) awaitServed("carla", 1L, 2L, 3L);
@@ -203,7 +205,7 @@ class InheritedFolderTest extends SubscriberFixture {
     }
 
     private void inherit(int keep) throws Exception {
-        carla().subscribe(new Subscription(APP, into.toString(), keep, null, null, 60, false));
+        carla().subscribe(Subscription.of(APP, into.toString(), StorageOptions.keeping(keep), WorkloadOptions.NONE));
         awaitCarla(State.LIVE, 2);
     }
 

@@ -3,7 +3,9 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.util.Objects;
@@ -63,13 +65,14 @@ class NewSubscriberTest extends SubscriberFixture {
         agents.stop("ben");
 
         SubscriptionsService carla = agents.agent("carla").subscriptions();
-        carla.subscribe(new Subscription(APP, into.toString(), 2, null, "false", 60, false));
+        carla.subscribe(Subscription.of(APP, into.toString(), StorageOptions.DEFAULT, WorkloadOptions.ofHook("false")));
         TestAgent.until("the failure", () -> carla.list().getFirst().progress().state() == State.FAILED);
         assertThat(current()).isEqualTo("one");
         assertThat(carla.list().getFirst().settledVersion()).isNull();
 
         for (int keep = 2; keep <= 3; keep++) {
-            carla.subscribe(new Subscription(APP, into.toString(), keep, null, HOOK, 60, false));
+            carla.subscribe(
+                    Subscription.of(APP, into.toString(), StorageOptions.keeping(keep), WorkloadOptions.ofHook(HOOK)));
             TestAgent.until("v1", () -> carla.list().getFirst().progress().state() == State.LIVE);
         }
         assertThat(hookRuns()).containsExactly("v1");

@@ -7,7 +7,9 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
@@ -101,13 +103,13 @@ class PinnedSubscriptionTest extends SubscriberFixture {
     void mistakes_change_nothing() throws Exception {
         assertThat(TreeAgents.failureOf(() -> pin(9)).code()).isEqualTo("version-not-found");
         assertThat(await(State.LIVE, 2).subscription().reference()).isEqualTo(APP);
-        assertThatThrownBy(
-                        () -> new Subscription(APP + ":v1", "/srv", 2, null, null, 60, false, true, false, null, null))
+        assertThatThrownBy(() -> new Subscription.Archive(APP + ":v1", "/srv", StorageOptions.DEFAULT))
                 .hasMessageContaining("cannot be pinned");
     }
 
-    private Subscription pinOf(int number) {
-        return new Subscription(APP + ":v" + number, into.toString(), 2, null, HOOK, 60, false);
+    private Subscription.Live pinOf(int number) {
+        return Subscription.of(
+                APP + ":v" + number, into.toString(), StorageOptions.DEFAULT, WorkloadOptions.ofHook(HOOK));
     }
 
     private void pin(int number) throws Exception {

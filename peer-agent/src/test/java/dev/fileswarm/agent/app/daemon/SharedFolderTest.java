@@ -3,7 +3,9 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.util.List;
@@ -20,7 +22,7 @@ class SharedFolderTest extends SubscriberFixture {
         subscribe(2, "echo $FILESWARM_VERSION >../ben.loaded");
         rollOut("one");
         SubscriptionsService carla = agents.agent("carla").subscriptions();
-        carla.subscribe(new Subscription(APP, into.toString(), 2, null, HOOK, 60, false));
+        carla.subscribe(Subscription.of(APP, into.toString(), StorageOptions.DEFAULT, WorkloadOptions.ofHook(HOOK)));
         awaitState(carla, State.LIVE, 1);
 
         rollOut("two");

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,8 +55,11 @@ class SubscribedHardLinksTest extends SubscriberFixture {
     void without_hard_links_the_live_version_and_later_ones_get_their_own_files() throws Exception {
         rollOut("two");
 
-        ben().subscribe(new Subscription(
-                APP, into.toString(), 3, null, null, 60, false, false, false, null, null, /* noHardLinks= */ true));
+        ben().subscribe(Subscription.of(
+                APP,
+                into.toString(),
+                new StorageOptions(3, null, false, /* noHardLinks= */ true),
+                WorkloadOptions.NONE));
         TestAgent.until("the copy", () -> linksOf(2, "weights") == 1);
         rollOut("three");
 

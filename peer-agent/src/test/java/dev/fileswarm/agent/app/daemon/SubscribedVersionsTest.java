@@ -8,7 +8,9 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +32,7 @@ class SubscribedVersionsTest extends SubscriberFixture {
         push("one");
         agents.agent("anna")
                 .subscriptions()
-                .subscribe(new Subscription(APP, into.toString(), 2, null, null, 60, false));
+                .subscribe(Subscription.of(APP, into.toString(), StorageOptions.DEFAULT, WorkloadOptions.NONE));
         agents.tracker.intercept(this::assignV2BeforeAnswering);
 
         push("two");
@@ -266,7 +268,8 @@ class SubscribedVersionsTest extends SubscriberFixture {
 
     @Test
     void a_version_above_the_size_limit_is_refused() throws Exception {
-        ben().subscribe(new Subscription(APP, into.toString(), 2, 1_000L, null, 60, false));
+        ben().subscribe(Subscription.of(
+                APP, into.toString(), new StorageOptions(2, 1_000L, false, false), WorkloadOptions.NONE));
         push("one");
         tracker.release(APP);
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.agent.tracker.FakeAssignments;
 import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
@@ -70,7 +72,8 @@ abstract class SubscriberFixture {
     }
 
     void subscribe(int keep, String hook) throws Exception {
-        ben().subscribe(new Subscription(APP, into.toString(), keep, null, hook, 60, false));
+        ben().subscribe(Subscription.of(
+                APP, into.toString(), StorageOptions.keeping(keep), WorkloadOptions.ofHook(hook)));
     }
 
     /** Pushes a version whose file {@code name} has this text, without assigning it. */

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.State;
@@ -108,18 +109,11 @@ class SubscriberHealthTest extends SubscriberFixture {
 
     @Test
     void a_first_version_settles_before_its_check_passes_but_is_not_live() throws Exception {
-        ben().subscribe(new Subscription(
+        ben().subscribe(Subscription.of(
                 APP,
                 into.toString(),
-                2,
-                null,
-                null,
-                1,
-                false,
-                false,
-                false,
-                new HealthCheck("cmp loaded current/name", 30),
-                null));
+                StorageOptions.DEFAULT,
+                new WorkloadOptions(null, new HealthCheck("cmp loaded current/name", 30), null, 1)));
         push("one");
         tracker.release(APP);
 
@@ -166,8 +160,11 @@ class SubscriberHealthTest extends SubscriberFixture {
         ben().subscribe(
                         attaches
                                 ? Subscription.of(APP, into.toString()).asAttachable()
-                                : new Subscription(
-                                        APP, into.toString(), 2, null, null, 300, false, false, false, asks, answers));
+                                : Subscription.of(
+                                        APP,
+                                        into.toString(),
+                                        StorageOptions.DEFAULT,
+                                        new WorkloadOptions(null, asks, answers, 300)));
         try (TestConsumer _ =
                 attaches ? new TestConsumer(into, own, new WorkloadOptions(null, asks, answers, 300)) : null) {
             rollOut("one");
@@ -193,8 +190,8 @@ class SubscriberHealthTest extends SubscriberFixture {
     }
 
     private void serve(int keep) throws Exception {
-        ben().subscribe(new Subscription(
-                APP, into.toString(), keep, null, null, 60, false, false, false, CHECK, SERVER));
+        ben().subscribe(Subscription.of(
+                APP, into.toString(), StorageOptions.keeping(keep), new WorkloadOptions(null, CHECK, SERVER, 60)));
     }
 
     /** Pushes from another folder, so that v1 keeps its source. */

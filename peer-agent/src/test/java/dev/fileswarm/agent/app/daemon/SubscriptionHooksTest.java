@@ -3,7 +3,9 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
@@ -22,7 +24,8 @@ class SubscriptionHooksTest extends SubscriberFixture {
         String name = "a $(touch x) `b` 'c'";
         String hook =
                 "printf '%s\\n' \"$FILESWARM_ARTIFACT\" $FILESWARM_TAG $FILESWARM_VERSION >../runs; cat \"$FILESWARM_PATH/lib/code\" >>../runs";
-        ben().subscribe(new Subscription("anna/" + name, into.toString(), 2, null, hook, 60, false));
+        ben().subscribe(Subscription.of(
+                "anna/" + name, into.toString(), StorageOptions.DEFAULT, WorkloadOptions.ofHook(hook)));
         agents.push(source, name);
         tracker.release("anna/" + name);
 
@@ -84,7 +87,8 @@ class SubscriptionHooksTest extends SubscriberFixture {
                 (setsid sleep 600 & echo $! >>../runs)
                 sleep 600 & echo $! >>../runs; seq 5000; wait""";
         assumeTrue(Files.exists(Path.of("/usr/bin/setsid")), "skipped: needs Linux");
-        ben().subscribe(new Subscription(APP, into.toString(), 2, null, hook, 3, false));
+        ben().subscribe(Subscription.of(
+                APP, into.toString(), StorageOptions.DEFAULT, new WorkloadOptions(hook, null, null, 3)));
         try {
             rollOut("one");
             push("two");

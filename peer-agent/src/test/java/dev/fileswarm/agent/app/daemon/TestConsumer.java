@@ -2,8 +2,8 @@ package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.fleet.attach.client.Attacher;
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -16,7 +16,9 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import io.javalin.Javalin;
 import io.javalin.http.Handler;
 import java.io.IOException;
@@ -147,8 +149,7 @@ class OtherVersionTest {
             return List.of();
         });
         AgentService earlier = clientOf(2);
-        var archive =
-                new Subscription("anna/model", "/srv", 2, null, null, 1, false, /* archive= */ true, false, null, null);
+        var archive = new Subscription.Archive("anna/model", "/srv", StorageOptions.DEFAULT);
 
         earlier.subscriptions().list();
         earlier.downloads().list();
@@ -181,7 +182,8 @@ class OtherVersionTest {
     void an_agent_of_0_5_0_gets_no_startup_check() {
         answer = LocalCalls.answer(_ -> List.of());
         var check = new HealthCheck("./ask", 8, "./loaded");
-        var checked = new Subscription("anna/model", "/srv", 2, null, null, 1, false, false, false, check, null);
+        var checked = Subscription.of(
+                "anna/model", "/srv", StorageOptions.DEFAULT, new WorkloadOptions(null, check, null, 1));
 
         assertThatThrownBy(() -> clientOf(4).subscriptions().subscribe(checked))
                 .satisfies(OtherVersionTest::tellsOfAnotherVersion)

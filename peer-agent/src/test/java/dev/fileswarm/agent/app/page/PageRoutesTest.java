@@ -8,8 +8,10 @@ import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.content.ContentId;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -162,7 +164,8 @@ class PageRoutesTest {
     void a_session_cannot_set_or_change_a_hook() throws Exception {
         SubscriptionsService subscriptions = agents.agent("anna").subscriptions();
         Path served = folder.resolve("served");
-        Subscription hooked = new Subscription("anna/app", served.toString(), 2, null, "./restart.sh", 60, false);
+        Subscription hooked = Subscription.of(
+                "anna/app", served.toString(), StorageOptions.DEFAULT, WorkloadOptions.ofHook("./restart.sh"));
         Subscription plain = Subscription.of("anna/docs", folder.resolve("docs").toString());
         Map<String, String> withHook = Map.of("reference", "anna/docs", "folder", plain.folder(), "onUpdate", "true");
         subscriptions.subscribe(hooked);
@@ -190,8 +193,11 @@ class PageRoutesTest {
     @Test
     void a_session_cannot_take_an_artifact_from_a_wildcard_with_a_hook() throws Exception {
         SubscriptionsService subscriptions = agents.agent("anna").subscriptions();
-        subscriptions.subscribe(
-                new Subscription("anna/*:stable", folder.resolve("all").toString(), 2, null, "true", 60, false));
+        subscriptions.subscribe(Subscription.of(
+                "anna/*:stable",
+                folder.resolve("all").toString(),
+                StorageOptions.DEFAULT,
+                WorkloadOptions.ofHook("true")));
 
         Map<String, String> one = Map.of(
                 "reference", "anna/app:stable", "folder", folder.resolve("one").toString());

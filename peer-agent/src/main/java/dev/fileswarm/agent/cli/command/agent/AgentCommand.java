@@ -239,7 +239,8 @@ public abstract class AgentCommand extends Command {
 
     private Duration closeLimit() {
         return subscriptions().stream()
-                .map(subscription -> ServerCommand.timeToStop(subscription.server()))
+                .map(subscription ->
+                        ServerCommand.timeToStop(subscription.workload().server()))
                 .reduce(Duration.ofSeconds(CLOSE_LIMIT_SECONDS), Duration::plus);
     }
 

@@ -89,7 +89,7 @@ final class AttachedServer {
         try {
             return Farewell.before(
                     () -> serve(agent, status),
-                    ServerCommand.timeToStop(subscription.server()).plus(CALL_TIMEOUT));
+                    ServerCommand.timeToStop(subscription.workload().server()).plus(CALL_TIMEOUT));
         } catch (InterruptedException e) {
             invocation.output().result(Map.of("name", status.name()));
             return ExitStatus.OK;

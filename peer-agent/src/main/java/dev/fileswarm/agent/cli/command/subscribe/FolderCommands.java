@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import java.util.Objects;
 
 /** Makes the commands of an attached server run as they would under the agent: in the subscribed folder, and on its {@code current}. */
@@ -17,9 +17,9 @@ record FolderCommands(Subscription subscription) {
             + " sleep 0.1; done) || exit; ";
 
     WorkloadOptions workload() {
-        String hook = subscription.onUpdate();
-        HealthCheck check = subscription.check();
-        ServerCommand server = Objects.requireNonNull(subscription.server());
+        String hook = subscription.workload().onUpdate();
+        HealthCheck check = subscription.workload().check();
+        ServerCommand server = Objects.requireNonNull(subscription.workload().server());
         return new WorkloadOptions(
                 hook == null ? null : inFolder(AWAIT_LINK + hook),
                 check == null
@@ -33,7 +33,7 @@ record FolderCommands(Subscription subscription) {
                         server.drainMillis(),
                         server.stopTimeoutMillis(),
                         server.mergesOutput()),
-                subscription.hookTimeoutSeconds());
+                subscription.workload().timeoutSeconds());
     }
 
     private String targetOf(HealthCheck check) {

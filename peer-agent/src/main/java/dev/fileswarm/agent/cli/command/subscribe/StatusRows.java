@@ -7,6 +7,8 @@ import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.subscription.Attachment;
+import dev.fileswarm.agent.service.subscription.HealthCheck;
+import dev.fileswarm.agent.service.subscription.ServerCommand;
 import dev.fileswarm.agent.service.subscription.SubscriberProgress;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
@@ -37,17 +39,16 @@ final class StatusRows {
         fields.put("bytesDone", progress.bytesDone());
         fields.put("bytesTotal", progress.bytesTotal());
         fields.put("reason", progress.reason());
-        fields.put("keep", subscription.keep());
-        fields.put("maxSize", subscription.maxBytes());
-        fields.put("onUpdate", subscription.onUpdate());
+        fields.put("keep", subscription.storage().keep());
+        fields.put("maxSize", subscription.storage().maxBytes());
+        fields.put("onUpdate", subscription.workload().onUpdate());
         fields.put("configured", status.configured());
         progress.activity().ifPresent(activity -> fields.put("activity", RecordFields.of(activity)));
-        if (subscription.check() != null)
-            fields.put("check", subscription.check().target());
-        if (subscription.check() != null && subscription.check().startup() != null)
-            fields.put("startupCheck", subscription.check().startup());
-        if (subscription.server() != null)
-            fields.put("run", subscription.server().command());
+        HealthCheck check = subscription.workload().check();
+        ServerCommand server = subscription.workload().server();
+        if (check != null) fields.put("check", check.target());
+        if (check != null && check.startup() != null) fields.put("startupCheck", check.startup());
+        if (server != null) fields.put("run", server.command());
         status.health().ifPresent(health -> fields.put("health", RecordFields.of(health)));
         if (subscription.pinsVersion()) fields.put("pinned", true);
         if (subscription.archive()) {
@@ -95,7 +96,7 @@ final class StatusRows {
                     + left.reason()));
         for (Subscription hidden : status.hidden())
             notes.add(Advice.of(status.subscription().reference()
-                    + (status.subscription().server() == null ? " in config.toml" : " with --run")
+                    + (status.subscription().workload().server() == null ? " in config.toml" : " with --run")
                     + " hides the stored subscription to " + hidden.reference() + " in " + hidden.folder()));
         return notes;
     }

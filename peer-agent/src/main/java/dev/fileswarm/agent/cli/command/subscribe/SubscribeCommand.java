@@ -22,6 +22,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.rollout.WaitLimit;
 import dev.fileswarm.agent.service.subscription.BucketAccess;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.SubscriptionFields;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
@@ -291,19 +292,20 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
                         .resolve(Tilde.expand(Path.of(into), surroundings()))
                         .toString();
         try {
-            return new Subscription(
-                    reference,
-                    folder,
-                    keep,
-                    maxBytes,
-                    onUpdate,
-                    hookLimit.toSeconds(),
-                    outsideLinks,
-                    archive,
-                    attachable,
-                    serving.check(),
-                    serving.server(readyPort != null, output().isJson()),
-                    noHardLinks);
+            return new SubscriptionFields(
+                            reference,
+                            folder,
+                            keep,
+                            maxBytes,
+                            onUpdate,
+                            hookLimit.toSeconds(),
+                            outsideLinks,
+                            archive,
+                            attachable,
+                            serving.check(),
+                            serving.server(readyPort != null, output().isJson()),
+                            noHardLinks)
+                    .parse();
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     String.valueOf(e.getMessage()), Advice.of("for example: ").command(example()));

@@ -9,9 +9,10 @@ import dev.fileswarm.agent.fleet.attach.state.ConsumerState;
 import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.serving.Workload;
+import dev.fileswarm.agent.fleet.serving.state.ServerMachine;
 import dev.fileswarm.agent.fleet.serving.state.Verdict;
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class Attacher implements AutoCloseable {
                 settled,
                 commands.timeoutSeconds(),
                 runsServer() ? Message.Role.SERVER : Message.Role.CHECK,
-                commands.extraSeconds());
+                commands.extraSeconds(ServerMachine.PORT_TIMEOUT));
     }
 
     private boolean runsServer() {

@@ -6,7 +6,7 @@ import dev.fileswarm.agent.fleet.attach.state.ConsumerState.Move;
 import dev.fileswarm.agent.fleet.attach.state.ConsumerState.Step;
 import dev.fileswarm.agent.fleet.serving.state.Verdict;
 import dev.fileswarm.agent.fleet.serving.state.Wait;
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

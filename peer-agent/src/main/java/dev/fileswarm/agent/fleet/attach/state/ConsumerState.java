@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.fleet.attach.state;
 
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

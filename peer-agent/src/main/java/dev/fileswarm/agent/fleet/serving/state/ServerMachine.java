@@ -5,6 +5,7 @@ import dev.fileswarm.agent.fleet.hook.Hook;
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
 import dev.fileswarm.agent.fleet.serving.state.ServerState.Served;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.rollout.Health;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerMachine {
     /** Linux keeps a closed connection for a minute, and for up to another one if the client does not close its end. */
-    static final Duration PORT_TIMEOUT = Duration.ofSeconds(130);
+    public static final Duration PORT_TIMEOUT = Duration.ofSeconds(130);
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
     private static final Duration CHECK_INTERVAL_AT_START = Duration.ofMillis(500);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.serving.state;
 
 import dev.fileswarm.agent.fleet.hook.LinkedVersion;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.rollout.Health;
 import org.jspecify.annotations.Nullable;
 

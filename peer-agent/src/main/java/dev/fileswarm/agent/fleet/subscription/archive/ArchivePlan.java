@@ -59,7 +59,7 @@ record ArchivePlan(
             context.artifacts().lookup().tags(artifact).forEach(tag -> required.add(tag.version()));
         others.addAll(required);
 
-        int keep = subscription.keep();
+        int keep = subscription.storage().keep();
         int more = 0;
         List<ArtifactVersion> surplus = new ArrayList<>();
         for (long number : others.descendingSet()) {

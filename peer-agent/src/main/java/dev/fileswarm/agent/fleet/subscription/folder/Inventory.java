@@ -165,9 +165,11 @@ public final class Inventory {
     private boolean hash(ArtifactVersion signed, Path root, TreeIndexes.Cached cached)
             throws IOException, InterruptedException {
         try (VersionFiles files = VersionFiles.unrecorded(cached.index(), root, contents)) {
-            if (!subscription.outsideLinks() && files.index().firstOutsideLink().isPresent()) return false;
+            if (!subscription.storage().outsideLinks()
+                    && files.index().firstOutsideLink().isPresent()) return false;
             if (!files.looksWhole()) return false;
-            TreeRequest request = TreeRequest.of(signed, List.of(), List.of(), subscription.outsideLinks())
+            TreeRequest request = TreeRequest.of(
+                            signed, List.of(), List.of(), subscription.storage().outsideLinks())
                     .withHardLinks(TreeRequest.HardLinks.WITHOUT_BASE);
             try (ContentCheck.Step step = contents.begin()) {
                 trees.seeder()

@@ -61,7 +61,8 @@ public final class KeptVersions {
         this.folder = folder;
         this.subscription = subscription;
         this.store = store;
-        this.retention = new Retention(folder, subscription.archive() ? 0 : subscription.keep(), store, holds);
+        this.retention = new Retention(
+                folder, subscription.archive() ? 0 : subscription.storage().keep(), store, holds);
         this.activity = activity;
         this.notices = notices;
     }
@@ -236,7 +237,7 @@ public final class KeptVersions {
     }
 
     public static void requireAllowedSize(Subscription subscription, ArtifactVersion wanted) throws AgentException {
-        Long maxBytes = subscription.maxBytes();
+        Long maxBytes = subscription.storage().maxBytes();
         if (maxBytes == null || wanted.size() <= maxBytes) return;
         throw ErrorCode.TREE_TOO_LARGE.exception(
                 wanted.reference() + " has " + PlainFiles.size(wanted.size()) + ", and this machine accepts at most "

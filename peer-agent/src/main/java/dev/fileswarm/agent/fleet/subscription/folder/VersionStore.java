@@ -83,7 +83,7 @@ public final class VersionStore {
     }
 
     HardLinkPolicy hardLinkPolicy() {
-        if (subscription.noHardLinks()) return HardLinkPolicy.NONE;
+        if (subscription.storage().noHardLinks()) return HardLinkPolicy.NONE;
         return subscription.archive() ? HardLinkPolicy.ALL : HardLinkPolicy.EXCEPT_ONNX;
     }
 
@@ -196,7 +196,8 @@ public final class VersionStore {
         try {
             return lookup.versions(Reference.parse(folder.state().artifact()), MAX_LISTED_VERSIONS).stream()
                     .filter(other -> other.number() == version.number() || !Objects.equals(other.completeCopies(), 0))
-                    .filter(other -> subscription.maxBytes() == null || other.size() <= subscription.maxBytes())
+                    .filter(other -> subscription.storage().maxBytes() == null
+                            || other.size() <= subscription.storage().maxBytes())
                     .sorted(Comparator.comparingLong(other -> Math.abs(other.number() - version.number())))
                     .limit(MAX_SOURCES)
                     .toList();
@@ -236,7 +237,8 @@ public final class VersionStore {
     }
 
     private TreeRequest tree(ArtifactVersion version, List<String> include) {
-        return TreeRequest.of(version, include, List.of(), subscription.outsideLinks());
+        return TreeRequest.of(
+                version, include, List.of(), subscription.storage().outsideLinks());
     }
 
     private static FetchRequest request(ArtifactVersion version, TreeRequest tree, Path root, FetchOptions options) {

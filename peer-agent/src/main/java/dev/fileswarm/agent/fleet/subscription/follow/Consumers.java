@@ -59,7 +59,7 @@ final class Consumers implements AutoCloseable {
         this.point = new AttachPoint(subscription.folderOf(reference.name()));
         this.roster = new Roster(
                 context.clock(),
-                subscription.hookTimeoutSeconds(),
+                subscription.workload().timeoutSeconds(),
                 holds.grace(),
                 version -> holds.markHeld(point.folderOf(version)));
         this.rosterFile = new RosterFile(point.folder().resolve(SubscribedFolder.OWN_FOLDER, "consumers"));

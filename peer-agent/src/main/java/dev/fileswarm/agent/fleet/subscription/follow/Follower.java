@@ -3,7 +3,6 @@ package dev.fileswarm.agent.fleet.subscription.follow;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.fleet.serving.Workload;
-import dev.fileswarm.agent.fleet.serving.state.WorkloadOptions;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.fleet.subscription.state.Action;
 import dev.fileswarm.agent.fleet.subscription.state.Cause;
@@ -64,14 +63,7 @@ public final class Follower extends FolderWorker {
                 new Setup(subscription, reference, context.artifacts().ownKey().toString()), isRetry);
         this.consumers = new Consumers(
                 subscription, reference, context, activity, view -> observe(new Event.ConsumersChanged(view)));
-        this.workload = new Workload(
-                new WorkloadOptions(
-                        subscription.onUpdate(),
-                        subscription.check(),
-                        subscription.server(),
-                        subscription.hookTimeoutSeconds()),
-                activity::isStopping,
-                new WorkloadListener());
+        this.workload = new Workload(subscription.workload(), activity::isStopping, new WorkloadListener());
         this.performer = new Performer(this, context, consumers, workload, this::isReported);
         activity.onProgress(status -> observe(new Event.Progressed(status)));
     }

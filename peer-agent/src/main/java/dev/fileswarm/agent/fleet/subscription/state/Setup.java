@@ -21,12 +21,12 @@ public record Setup(Subscription subscription, Reference reference, String agent
     /** Changes with the options that can make an update fail. Folders store it. */
     int settings() {
         int hash = Objects.hash(
-                subscription.onUpdate(),
-                subscription.hookTimeoutSeconds(),
-                subscription.maxBytes(),
-                subscription.outsideLinks());
-        HealthCheck check = subscription.check();
-        ServerCommand server = subscription.server();
+                subscription.workload().onUpdate(),
+                subscription.workload().timeoutSeconds(),
+                subscription.storage().maxBytes(),
+                subscription.storage().outsideLinks());
+        HealthCheck check = subscription.workload().check();
+        ServerCommand server = subscription.workload().server();
         if (check != null) hash = Objects.hash(hash, check.target(), check.timeoutSeconds());
         if (check != null && check.startup() != null) hash = Objects.hash(hash, check.startup());
         return server == null ? hash : Objects.hash(hash, server.command());

@@ -30,8 +30,9 @@ record Wording(Setup setup) {
     }
 
     String leftAt(long version, String reason) {
-        String detail =
-                setup.subscription().server() == null ? " for the server's next start" : ", the last good version";
+        String detail = setup.subscription().workload().server() == null
+                ? " for the server's next start"
+                : ", the last good version";
         return "current is left at v" + version + detail + "; " + reason;
     }
 

@@ -126,7 +126,9 @@ public abstract class FolderWorker {
 
     /** Waits for the end after {@link Activity#stop}. A hook that was cut short runs again at the next start. */
     public void awaitStop() throws InterruptedException {
-        if (!Objects.requireNonNull(thread).join(STOP_TIMEOUT.plus(ServerCommand.timeToStop(subscription.server()))))
+        if (!Objects.requireNonNull(thread)
+                .join(STOP_TIMEOUT.plus(
+                        ServerCommand.timeToStop(subscription.workload().server()))))
             log.warn("the subscription to {} does not stop", reference);
     }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.subscription.Attachment;
+import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Phase;
 import java.time.Instant;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Single transitions. {@code RolloutSimulationTest} runs whole rollouts. */
 class SubscriberMachineTest {
 
-    private static final Subscription PLAIN = Subscription.of("anna/app", "/srv/app");
+    private static final Subscription.Live PLAIN = Subscription.of("anna/app", "/srv/app");
 
     private SubscriberState state;
     private int reports;
@@ -118,7 +120,8 @@ class SubscriberMachineTest {
 
     @Test
     void a_rollback_that_is_interrupted_twice_stays_at_its_target() {
-        beginRollback(new Subscription("anna/app", "/srv/app", 2, null, "reload", 60, false));
+        beginRollback(
+                Subscription.of("anna/app", "/srv/app", StorageOptions.DEFAULT, WorkloadOptions.ofHook("reload")));
 
         hear(new Event.Cancelled());
         open();
