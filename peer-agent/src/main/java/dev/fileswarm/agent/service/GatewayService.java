@@ -69,7 +69,7 @@ public interface GatewayService {
      *
      * @throws AgentException with {@code GATEWAY_NOT_RUNNING} if the agent has no gateway
      */
-    SignedLink link(LinkRequest request) throws AgentException, IOException;
+    SignedLink link(LinkRequest request) throws AgentException, IOException, InterruptedException;
 
     /** The error for an agent without a gateway. */
     static AgentException notRunning() {

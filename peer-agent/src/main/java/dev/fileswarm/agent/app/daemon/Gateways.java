@@ -143,7 +143,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             int port = server.port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
             Links links = new Links(
-                    url, settings.url() == null && settings.bind().isLoopbackAddress(), token, offers, served);
+                    url, settings.url() == null && settings.bind().isLoopbackAddress(), token, offers, artifacts);
             Address address = new Address(url, port, folder.tokenFile());
             running = new Running(settings, address, links, reader, hub, server);
             return address;
@@ -204,7 +204,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
     }
 
     @Override
-    public SignedLink link(LinkRequest request) throws AgentException, IOException {
+    public SignedLink link(LinkRequest request) throws AgentException, IOException, InterruptedException {
         Running gateway = running;
         if (gateway == null) throw GatewayService.notRunning();
         return gateway.links().create(request);

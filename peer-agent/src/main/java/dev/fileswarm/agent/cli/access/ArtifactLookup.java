@@ -4,10 +4,10 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.cli.values.PathReference;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactFinder;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -51,7 +51,7 @@ public final class ArtifactLookup {
                     ErrorCode.BAD_REFERENCE,
                     e.getMessage(),
                     PathReference.tryParse(text).isPresent()
-                            ? "this command takes a whole artifact; only get, ls and verify take a path inside one"
+                            ? "this command takes a whole artifact; only get, ls, verify and link take a path inside one"
                             : "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
         }
     }

@@ -24,12 +24,12 @@ final class AccessControl {
     }
 
     /** Returns the path that the request may read. */
-    List<String> admit(Exchange exchange) throws Refusal {
+    AdmittedPath admit(Exchange exchange) throws Refusal {
         List<String> path = exchange.parsePath();
         if (!path.isEmpty() && path.getFirst().equals(LinkSigner.PREFIX)) return links.verify(path, Instant.now());
         // A page of another site must not load a file as a script or an image, with the rights of the user's address.
         exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
-        if (hasToken(exchange)) return path;
+        if (hasToken(exchange)) return AdmittedPath.unconfined(path);
         if (settings.needsToken()) {
             exchange.setHeader("WWW-Authenticate", "Basic realm=\"Fileswarm gateway\", charset=\"UTF-8\"");
             throw new Refusal(
@@ -49,7 +49,7 @@ final class AccessControl {
                     "this gateway answers only under the names localhost, 127.0.0.1 and [::1]",
                     "use one of them, or send the token");
         }
-        return path;
+        return AdmittedPath.unconfined(path);
     }
 
     private boolean hasToken(Exchange exchange) {

@@ -48,7 +48,7 @@ public final class ArtifactReader {
         TreeRequest tree = TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true);
         IndexCache.Lease lease = indexes.open(tree, ContentId.parse(version.body()), file -> load(index, file));
         // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
-        return new OpenTree(version, lease, reader.retain(index), reader);
+        return new OpenTree(version, lease.index(), lease, reader.retain(index), reader);
     }
 
     /** Reads an index through the chunk cache, which seeds it. Concurrent requests wait for it together, and one writes it. */

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jetty.util.URIUtil;
 
@@ -44,7 +45,7 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
                                 String.join("/", PREFIX, version.owner(), version.name(), tag.name()), version.tree())
                         : version.time();
                 try (OpenTree tree = reader.open(version)) {
-                    sendEntry(exchange, tree, String.join("/", path.subList(4, path.size())), modified);
+                    sendWithinRoot(exchange, tree, path.subList(4, path.size()), modified);
                 }
             }
         }
@@ -95,6 +96,15 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
         Listing.send(exchange, artifact.toString(), Stream.concat(tags, versions));
     }
 
+    /** Serves from a view of what a signed link grants, so that neither ".." nor a symbolic link leads out of it. */
+    private static void sendWithinRoot(Exchange exchange, OpenTree whole, List<String> names, Instant modified)
+            throws AgentException, IOException, InterruptedException {
+        int depth = exchange.rootDepth();
+        OpenTree view = whole.at(String.join("/", names.subList(0, depth)));
+        int start = depth > 0 && view.index().isSingleFile() ? depth - 1 : depth; // a file keeps its name in its view
+        sendEntry(exchange, view, String.join("/", names.subList(start, names.size())), modified);
+    }
+
     private static void sendEntry(Exchange exchange, OpenTree tree, String path, Instant modified)
             throws AgentException, IOException, InterruptedException {
         TreeEntry entry = tree.follow(path).orElse(null);
@@ -123,7 +133,9 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
         Stream<Listing.Row> archive =
                 Stream.of(new Listing.Row("Download this folder as one tar file", "?format=tar", ""));
         Stream<Listing.Row> children = tree.index().children(folder.path()).map(child -> row(tree, child));
-        String title = tree.version().reference() + (folder.path().isEmpty() ? "" : "/" + folder.path());
+        String title = Stream.of(tree.version().reference(), tree.index().rootPath(), folder.path())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("/"));
         Listing.send(exchange, title, Stream.concat(children, archive));
     }
 

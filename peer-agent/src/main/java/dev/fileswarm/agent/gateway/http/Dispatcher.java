@@ -58,7 +58,8 @@ final class Dispatcher extends Handler.Abstract {
         exchange.setHeader("Referrer-Policy", "no-referrer");
         exchange.setHeader("Cache-Control", "private, no-cache");
         try {
-            route(exchange.withPath(access.admit(exchange)));
+            AdmittedPath path = access.admit(exchange);
+            route(exchange.withPath(path));
         } catch (AgentException e) {
             if (exchange.isCommitted()) throw e;
             exchange.sendError(e);

@@ -33,9 +33,9 @@ public final class Exchange {
     private final Request request;
     private final Response response;
     private final @Nullable String publicUrl;
-    private final List<String> path;
+    private final AdmittedPath path;
 
-    private Exchange(Request request, Response response, @Nullable String publicUrl, List<String> path) {
+    private Exchange(Request request, Response response, @Nullable String publicUrl, AdmittedPath path) {
         this.request = request;
         this.response = response;
         this.publicUrl = publicUrl;
@@ -44,12 +44,12 @@ public final class Exchange {
 
     /** Wraps a request whose path has not been parsed yet. */
     Exchange(Request request, Response response, @Nullable String publicUrl) {
-        this(request, response, publicUrl, List.of());
+        this(request, response, publicUrl, AdmittedPath.unconfined(List.of()));
     }
 
     /** Returns the same exchange with another path. */
-    Exchange withPath(List<String> segments) {
-        return new Exchange(request, response, publicUrl, List.copyOf(segments));
+    Exchange withPath(AdmittedPath admitted) {
+        return new Exchange(request, response, publicUrl, admitted);
     }
 
     /** Splits and decodes the path of the request. */
@@ -87,7 +87,12 @@ public final class Exchange {
 
     /** The decoded segments of the path, without the empty one after a trailing slash. A segment may contain a slash. */
     public List<String> path() {
-        return path;
+        return path.segments();
+    }
+
+    /** See {@link AdmittedPath}. */
+    int rootDepth() {
+        return path.rootDepth();
     }
 
     boolean hasTrailingSlash() {

@@ -16,12 +16,13 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * Signs and checks links of the form {@code /links/EXPIRY.SIGNATURE/PATH}. The signature covers the expiry and the start of the path
  * that names one file or one version. It is in the path, not the query, so that the relative links of a listing keep it.
+ * With {@code EXPIRY.SIGNATURE.DEPTH}, it also covers that many names inside the version.
  */
 final class LinkSigner {
     static final String PREFIX = "links";
 
     private static final int SIGNATURE_BYTES = 16;
-    private static final Pattern GRANT = Pattern.compile("([0-9]{1,12})\\.([A-Za-z0-9_-]+)");
+    private static final Pattern GRANT = Pattern.compile("([0-9]{1,12})\\.([A-Za-z0-9_-]+)(?:\\.([1-9][0-9]{0,3}))?");
 
     /** The number of segments that a signature covers, by the first of them. */
     private static final Map<String, Integer> SCOPE_LENGTHS = Map.of(FilesRoute.PREFIX, 3, ArtifactsRoute.PREFIX, 4);
@@ -33,25 +34,29 @@ final class LinkSigner {
         this.key = new SecretKeySpec(token.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
     }
 
-    /** Returns the encoded path of a link to {@code files/ID/NAME} or {@code artifacts/OWNER/NAME/VERSION}. */
+    /** Returns the encoded path of a link to {@code files/ID/NAME} or {@code artifacts/OWNER/NAME/VERSION[/PATH]}. */
     String sign(List<String> scope, Instant expiry) {
         String seconds = Long.toString(expiry.getEpochSecond());
-        return "/" + PREFIX + "/" + seconds + "." + signature(seconds, scope) + "/" + encoded(scope);
+        int depth = scope.size() - SCOPE_LENGTHS.getOrDefault(scope.getFirst(), scope.size());
+        String grant = seconds + "." + signature(seconds, scope) + (depth == 0 ? "" : "." + depth);
+        return "/" + PREFIX + "/" + grant + "/" + encoded(scope);
     }
 
     /** Checks a path that starts with {@link #PREFIX}, and returns the path that it grants. */
-    List<String> verify(List<String> path, Instant now) throws Refusal {
+    AdmittedPath verify(List<String> path, Instant now) throws Refusal {
         Refusal invalid = new Refusal(403, "this link is not valid", "copy the whole link, or ask for a new one");
         if (path.size() < 3) throw invalid;
         Matcher grant = GRANT.matcher(path.get(1));
         List<String> target = path.subList(2, path.size());
         int scopeLength = SCOPE_LENGTHS.getOrDefault(target.getFirst(), Integer.MAX_VALUE);
-        if (!grant.matches() || target.size() < scopeLength) throw invalid;
-        String expected = signature(grant.group(1), target.subList(0, scopeLength));
+        if (!grant.matches()) throw invalid;
+        int depth = grant.group(3) == null ? 0 : Integer.parseInt(grant.group(3));
+        if (target.size() - depth < scopeLength) throw invalid;
+        String expected = signature(grant.group(1), target.subList(0, scopeLength + depth));
         if (!AccessControl.areEqual(expected, grant.group(2))) throw invalid;
         Instant expiry = Instant.ofEpochSecond(Long.parseLong(grant.group(1)));
         if (!now.isBefore(expiry)) throw new Refusal(410, "this link expired at " + expiry, "ask for a new one");
-        return target;
+        return new AdmittedPath(target, depth);
     }
 
     private String signature(String expiry, List<String> scope) {

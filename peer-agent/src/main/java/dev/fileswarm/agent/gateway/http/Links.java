@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
@@ -11,11 +12,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes signed links, each to one file or one version. Thread-safe. */
+/** Makes signed links, each to one file, folder or version. Thread-safe. */
 public final class Links {
     private static final Duration MAX_LIFETIME = Duration.ofDays(365);
 
@@ -23,19 +25,19 @@ public final class Links {
     private final boolean isLoopback;
     private final LinkSigner signer;
     private final OfferedFiles offers;
-    private final ServedArtifacts artifacts;
+    private final ArtifactReader reader;
 
     /** Takes the URL of the gateway without a trailing slash, and whether it works only on this machine. */
-    public Links(String baseUrl, boolean isLoopback, String token, OfferedFiles offers, ServedArtifacts artifacts) {
+    public Links(String baseUrl, boolean isLoopback, String token, OfferedFiles offers, ArtifactReader reader) {
         this.baseUrl = baseUrl;
         this.isLoopback = isLoopback;
         this.signer = new LinkSigner(token);
         this.offers = offers;
-        this.artifacts = artifacts;
+        this.reader = reader;
     }
 
     /** A tag is resolved now, so that the link does not grant the versions that are pushed later. */
-    public SignedLink create(LinkRequest request) throws AgentException, IOException {
+    public SignedLink create(LinkRequest request) throws AgentException, IOException, InterruptedException {
         if (request.lifetimeSeconds() < 1 || request.lifetimeSeconds() > MAX_LIFETIME.toSeconds()) {
             throw ErrorCode.USAGE.exception(
                     "a link must last between 1 second and 365 days", "use a duration such as 10m, 1h or 7d");
@@ -43,7 +45,7 @@ public final class Links {
         Instant expiry = Instant.now().plusSeconds(request.lifetimeSeconds()).truncatedTo(ChronoUnit.SECONDS);
         String path = request.artifact() == null
                 ? signer.sign(fileScope(Objects.requireNonNull(request.content()), request.name()), expiry)
-                : signer.sign(versionScope(request.artifact()), expiry) + "/";
+                : signInVersion(parse(request.artifact()), expiry);
         return new SignedLink(baseUrl + path, expiry, isLoopback);
     }
 
@@ -52,12 +54,23 @@ public final class Links {
         return List.of(FilesRoute.PREFIX, file.content().toString(), name == null ? file.name() : name);
     }
 
-    private List<String> versionScope(String artifact) throws AgentException, IOException {
-        Reference reference = UserInput.parse(
-                () -> Reference.parse(artifact),
+    private String signInVersion(PathReference target, Instant expiry)
+            throws AgentException, IOException, InterruptedException {
+        ArtifactVersion version = reader.artifacts().resolveForLink(target.version());
+        List<String> scope = new ArrayList<>(
+                List.of(ArtifactsRoute.PREFIX, version.owner(), version.name(), "v" + version.number()));
+        if (target.path().isEmpty()) return signer.sign(scope, expiry) + "/";
+        scope.addAll(List.of(target.path().split("/", -1)));
+        try (OpenTree tree = reader.open(version)) {
+            boolean isFile = tree.at(target.path()).index().isSingleFile();
+            return signer.sign(scope, expiry) + (isFile ? "" : "/");
+        }
+    }
+
+    private static PathReference parse(String text) throws AgentException {
+        return UserInput.parse(
+                () -> PathReference.tryParse(text).orElseGet(() -> PathReference.ofRoot(Reference.parse(text))),
                 ErrorCode.BAD_REFERENCE,
                 "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
-        ArtifactVersion version = artifacts.resolveForLink(reference);
-        return List.of(ArtifactsRoute.PREFIX, version.owner(), version.name(), "v" + version.number());
     }
 }

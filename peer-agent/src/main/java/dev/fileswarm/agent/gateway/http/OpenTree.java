@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import java.io.IOException;
 import java.time.Instant;
@@ -21,16 +22,19 @@ public final class OpenTree implements AutoCloseable {
     private static final int MAX_LINKS_FOLLOWED = 40;
 
     private final ArtifactVersion version;
+    private final TreeIndex index;
     private final IndexCache.Lease lease;
     private final ContentReader.Retention cachedIndex;
     private final ContentReader reader;
 
     OpenTree(
             ArtifactVersion version,
+            TreeIndex index,
             IndexCache.Lease lease,
             ContentReader.Retention cachedIndex,
             ContentReader reader) {
         this.version = version;
+        this.index = index;
         this.lease = lease;
         this.cachedIndex = cachedIndex;
         this.reader = reader;
@@ -41,7 +45,12 @@ public final class OpenTree implements AutoCloseable {
     }
 
     public TreeIndex index() {
-        return lease.index();
+        return index;
+    }
+
+    /** The same tree, of which only the file or folder at a path is visible. It needs no closing of its own. */
+    OpenTree at(String path) throws AgentException {
+        return new OpenTree(version, TreeProblems.viewAt(index, path, version.reference()), lease, cachedIndex, reader);
     }
 
     /** Returns the file or folder at a path, following links as long as they stay inside the tree. The root's path is empty. */

@@ -37,12 +37,14 @@ record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder fo
             return;
         }
         exchange.useChunkedEncoding();
-        PathFilter filter = folder.path().isEmpty()
+        PathFilter ofFolder = folder.path().isEmpty()
                 ? PathFilter.ALL
                 : PathFilter.of(List.of(literalPattern(folder.path())), List.of());
+        PathFilter filter = ofFolder.within(index);
+        String topFolder = index.rootPath().isEmpty() ? version.name() : TreePaths.name(index.rootPath());
         ChunkSet chunks = filter.chunksOf(index);
         try {
-            TarOutput tar = new TarOutput(index, filter, chunks, version.name(), exchange.body());
+            TarOutput tar = new TarOutput(index, filter, chunks, topFolder, exchange.body());
             copy(chunks, reader, Channels.newChannel(tar));
             tar.finish();
         } catch (InvalidIndexException e) {
@@ -65,14 +67,15 @@ record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder fo
         if (outside.isEmpty()) return;
         throw new Refusal(
                 409,
-                version.reference() + " is not served as an archive: its link "
+                (index.rootPath().isEmpty() ? version.reference() : TreePaths.quote(index.rootPath()))
+                        + " is not served as an archive: its link "
                         + TreePaths.quote(outside.get().path()) + " points outside it",
                 "download its files one by one");
     }
 
     private String fileName() {
-        return version.name() + "-v" + version.number()
-                + (folder.path().isEmpty() ? "" : "-" + TreePaths.name(folder.path())) + ".tar";
+        String path = folder.path().isEmpty() ? index.rootPath() : folder.path();
+        return version.name() + "-v" + version.number() + (path.isEmpty() ? "" : "-" + TreePaths.name(path)) + ".tar";
     }
 
     private static String literalPattern(String path) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a signed link is to grant: an artifact or an offered file.
  *
- * @param artifact a reference; null for a file
+ * @param artifact a reference, which a path inside the version may follow; null for a file
  * @param content the id of an offered file; null for an artifact
  * @param name the file's name in the link; null for a name that it is offered under
  */

@@ -185,6 +185,50 @@ class GatewayAccessTest {
     }
 
     @Test
+    void grantsNothingOutsideThePathOfALink() throws Exception {
+        agents.push(
+                new TestTree()
+                        .folder("a b")
+                        .folder("a b/deep")
+                        .file("a b/deep/50% #1?", "granted")
+                        .link("a b/near", "deep/50% #1?")
+                        .file("a b-secret", "hidden")
+                        .folder("links")
+                        .link("links/up", "../secret")
+                        .file("secret", "hidden")
+                        .writeFolder(folder.resolve("lab")),
+                "lab");
+        try (TestGateway gateway = onAllAddresses(false)) {
+            String part = linkPath(LinkRequest.ofArtifact("anna/lab/a b", 600));
+            String file = linkPath(LinkRequest.ofArtifact("anna/lab:v1/a b/deep/50% #1?", 600));
+            String links = linkPath(LinkRequest.ofArtifact("anna/lab/links/", 600));
+
+            assertThat(gateway.text(file).body()).isEqualTo("granted");
+            assertThat(gateway.text(part + "near").body()).isEqualTo("granted");
+            assertThat(gateway.text(part).body())
+                    .contains("anna/lab:v1/a b", "href=\"deep/\"")
+                    .doesNotContain("secret");
+            for (String tar : List.of(part + "?format=tar", part + "deep/?format=tar")) {
+                assertThat(gateway.text(tar).body())
+                        .contains("a b/deep/50%", "granted")
+                        .doesNotContain("secret", "hidden");
+            }
+            for (String other : List.of(
+                    part.replace("a%20b/", ""),
+                    part.replace("a%20b/", "a%20b-secret"),
+                    part.replace(".1/", "/"),
+                    file.replace(".3/", ".2/"))) {
+                assertThat(gateway.get(other).statusCode()).as(other).isEqualTo(403);
+            }
+            for (String outside : List.of(links + "up", part + "..%2Fsecret", file + "/..%2F..%2Fnear")) {
+                assertThat(gateway.get(outside).statusCode()).as(outside).isIn(400, 404);
+            }
+            assertThat(failureOf(() -> linkPath(LinkRequest.ofArtifact("anna/lab/typo", 600))))
+                    .hasMessageContaining("has no file or folder");
+        }
+    }
+
+    @Test
     void endsALinkAtItsTimeOrWithTheToken() throws Exception {
         String link;
         Path tokenFile;

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.GatewayService;
+import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.agent.service.gateway.SignedLink;
@@ -20,21 +21,22 @@ import picocli.CommandLine.Parameters;
 /** Prints a signed link to the gateway. */
 @CommandLine.Command(
         name = "link",
-        description = "Print an expiring URL for one file or artifact, with a QR code",
+        description = "Print an expiring URL for one file, folder or artifact, with a QR code",
         footer = {
             "",
             "The link needs neither Fileswarm nor the gateway's token, and works while this machine's gateway runs. A link",
-            "to a tag keeps the version that the tag has now.",
+            "to a tag keeps the version that the tag has now. A link to a path opens nothing else of the artifact.",
             "",
             "Examples:",
             "  fileswarm link talk.mp4",
+            "  fileswarm link anna/docs/protocols",
             "  fileswarm link anna/model:v7 --expires 3d"
         })
 public final class LinkCommand extends Command {
     @Parameters(
             index = "0",
             paramLabel = "REF|FILE",
-            description = "An artifact, or the name or id of an offered file.")
+            description = "An artifact, OWNER/NAME/PATH inside one, or the name or id of an offered file.")
     String target = "";
 
     @Option(
@@ -45,25 +47,17 @@ public final class LinkCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        if (target.indexOf('/') != target.lastIndexOf('/')) {
+        boolean hasPath = target.indexOf('/') != target.lastIndexOf('/');
+        if (hasPath && PathReference.tryParse(target).isEmpty()) {
             throw CommandFailure.usage(
-                    "a link is for an offered file or a whole artifact",
-                    "link OWNER/NAME, and append the file's path to the URL");
+                    target + " is not a path inside an artifact", "write OWNER/NAME/PATH, without \"..\"");
         }
         long lifetimeSeconds = Times.parse("--expires", expires).toSeconds();
         if (!agent().isRunning() && GatewayOptions.configured(invocation()).isEmpty())
             throw GatewayService.notRunning();
         GatewayService gateway = agent().start().gateway();
-        ArtifactLookup.Meaning meaning = new ArtifactLookup(invocation())
-                .interpret(target, () -> new ContentResolver(invocation()).resolve(target));
-        SignedLink link = gateway.link(
-                switch (meaning) {
-                    case ArtifactLookup.Meaning.Artifact artifact ->
-                        LinkRequest.ofArtifact(artifact.reference().toString(), lifetimeSeconds);
-                    case ArtifactLookup.Meaning.File file ->
-                        LinkRequest.ofFile(
-                                file.found().content().toString(), file.found().name(), lifetimeSeconds);
-                });
+        SignedLink link =
+                gateway.link(hasPath ? LinkRequest.ofArtifact(target, lifetimeSeconds) : lookUp(lifetimeSeconds));
         output().line(link.url());
         if (output().isForPerson()) QrCodes.draw(link.url(), output().columns()).forEach(output()::line);
         output().note("expires at " + Times.local(link.expires().toString()));
@@ -71,5 +65,17 @@ public final class LinkCommand extends Command {
             output().warn("this link works only on this machine; for others, run the gateway with --bind 0.0.0.0");
         output().result(Map.of("url", link.url(), "expires", link.expires(), "loopback", link.loopback()));
         return ExitStatus.OK;
+    }
+
+    private LinkRequest lookUp(long lifetimeSeconds) throws IOException {
+        ArtifactLookup.Meaning meaning = new ArtifactLookup(invocation())
+                .interpret(target, () -> new ContentResolver(invocation()).resolve(target));
+        return switch (meaning) {
+            case ArtifactLookup.Meaning.Artifact artifact ->
+                LinkRequest.ofArtifact(artifact.reference().toString(), lifetimeSeconds);
+            case ArtifactLookup.Meaning.File file ->
+                LinkRequest.ofFile(
+                        file.found().content().toString(), file.found().name(), lifetimeSeconds);
+        };
     }
 }

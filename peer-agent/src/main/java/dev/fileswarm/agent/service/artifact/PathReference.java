@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.cli.values;
+package dev.fileswarm.agent.service.artifact;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.protocol.name.Reference;
