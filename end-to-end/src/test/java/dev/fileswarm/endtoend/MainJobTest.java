@@ -228,7 +228,7 @@ class MainJobTest {
         assertThat(ambiguous.status()).isNotZero();
         String id =
                 network.home("mia").run("id", one.toString()).expect(0).out().split("\\s+")[0];
-        assertThat(ambiguous.err()).contains(id);
+        assertThat(ambiguous.err()).contains(id.substring(0, 12) + " ", "offered by mia");
 
         network.home("max")
                 .run("get", id.substring(0, 12), "--into", into.toString())

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.access;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -12,12 +13,16 @@ import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.artifact.FoundPaths;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +41,8 @@ public final class ArtifactLookup {
     public interface FileLookup {
         ContentResolver.Found find() throws IOException;
     }
+
+    private static final int MAX_SUGGESTED_PATHS = 3;
 
     private final Invocation invocation;
 
@@ -72,6 +79,38 @@ public final class ArtifactLookup {
 
     /** {@code OWNER/NAME} is always an artifact. Any other argument is an offered file if there is one, and else an artifact. */
     public Meaning interpret(String argument, FileLookup files) throws IOException {
+        try {
+            return fileOrArtifact(argument, files);
+        } catch (CommandFailure e) {
+            if (!e.is(ErrorCode.FILE_NOT_FOUND)) throw e;
+            throw suggestPaths(argument).map(e::withAdvice).orElse(e);
+        }
+    }
+
+    /** Advice that names the files of this name in pushed folders. */
+    private Optional<Advice> suggestPaths(String name) throws IOException {
+        try {
+            return invocation
+                    .member()
+                    .lookups()
+                    .run(lookups -> lookups.paths(OfferFilter.named(name, null), MAX_SUGGESTED_PATHS))
+                    .filter(found -> !found.items().isEmpty())
+                    .map(found -> didYouMean(found, name));
+        } catch (CommandFailure | TrackerException e) {
+            return Optional.empty(); // the failure that is being explained matters more
+        }
+    }
+
+    private static Advice didYouMean(FoundPaths found, String name) {
+        Advice advice = Advice.didYouMean(found.items().stream()
+                .map(item -> ShellWord.printable(String.join("/", item.owner(), item.name(), item.path())))
+                .collect(Collectors.joining(" or ")));
+        return found.next() == null
+                ? advice
+                : advice.and(" For more: ").command("search --paths " + ShellWord.printable(name));
+    }
+
+    private Meaning fileOrArtifact(String argument, FileLookup files) throws IOException {
         Optional<Reference> reference = tryParse(argument);
         if (reference.isEmpty()) return new Meaning.File(files.find());
         if (reference.get().owner() != null) return new Meaning.Artifact(reference.get());

@@ -1,7 +1,10 @@
 package dev.fileswarm.agent.cli.shell;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -9,9 +12,14 @@ import java.util.stream.Collectors;
  *
  * <p>Quotes hold a word together where they begin it and are closed before a blank or the end; any other quote is an ordinary
  * character, so that text needs none. A backslash takes a blank, a quote or another backslash as it is, outside of quotes and
- * in double ones. Every line can be cut: there are no errors.
+ * in double ones. Every line can be cut: there are no errors. Words that commands print for a system shell, with
+ * {@code '\''} or as {@code $'...'}, mean the same here.
  */
 public final class ShellLine {
+    private static final String INNER_APOSTROPHE = "'\\''";
+    private static final Pattern OCTAL_WORD =
+            Pattern.compile("\\$'((?:[ -~&&[^'\\\\]]|\\\\[0-3][0-7]{2})*+)'(?=\\s|$)");
+
     private final String text;
     private final List<Word> words;
 
@@ -37,6 +45,7 @@ public final class ShellLine {
             while (at < text.length() && isBlank(text.charAt(at))) at++;
             if (at == text.length()) return new ShellLine(text, words);
             Word word = quoted(text, at);
+            if (word == null) word = octal(text, at);
             if (word == null) word = plain(text, at);
             words.add(word);
             at = word.end;
@@ -114,7 +123,9 @@ public final class ShellLine {
         StringBuilder word = new StringBuilder();
         for (int at = start + 1; at < text.length(); at++) {
             char c = text.charAt(at);
-            if (c == quote) {
+            if (quote == '\'' && text.startsWith(INNER_APOSTROPHE, at)) {
+                at += INNER_APOSTROPHE.length() - 1;
+            } else if (c == quote) {
                 boolean isEnd = at + 1 == text.length() || isBlank(text.charAt(at + 1));
                 if (isEnd) return new Word(word.toString(), start, at + 1, false);
             } else if (quote == '"' && isEscape(text, at)) {
@@ -123,6 +134,14 @@ public final class ShellLine {
             word.append(c);
         }
         return null;
+    }
+
+    /** A word like {@code $'a\011b'}; null if none begins here. */
+    private static Word octal(String text, int start) {
+        Matcher match = OCTAL_WORD.matcher(text).region(start, text.length());
+        if (!match.lookingAt()) return null;
+        byte[] bytes = match.group(1).translateEscapes().getBytes(StandardCharsets.ISO_8859_1);
+        return new Word(new String(bytes, StandardCharsets.UTF_8), start, match.end(), false);
     }
 
     private static boolean isEscape(String text, int at) {

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.agent.tracker.offer.Offer;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  * @param host null where the tracker did not tell, because the reader is not signed in
  * @param port 0 where the owner listens on none, or the tracker did not tell
  * @param agentless see {@link Offer}
+ * @param offeredAt null in the rows of earlier releases
  */
 public record FileRow(
         String name,
@@ -24,7 +26,8 @@ public record FileRow(
         int port,
         boolean online,
         String sha1,
-        Boolean agentless) {
+        Boolean agentless,
+        Instant offeredAt) {
     public FileRow {
         agentless = Boolean.TRUE.equals(agentless); // absent in the rows of earlier releases
     }
@@ -52,7 +55,8 @@ public record FileRow(
                 hasAddress ? addresses.getFirst().tcpPort() : 0,
                 isOnline,
                 offer.sha1(),
-                offer.agentless());
+                offer.agentless(),
+                offer.offeredAt());
     }
 
     /** The owner, as far as the row tells. */

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.sharing.people;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Typos;
-import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks files and artifacts up at the tracker, and files in the cached list while the tracker is unreachable. */
 @NullMarked
 public final class TrackerLookups implements LookupService {
-    private static final int MAX_CANDIDATES = 10;
+
     private static final int MAX_NAMESAKES = 3;
 
     /** Names that a mistyped one is compared with. */
@@ -126,17 +125,18 @@ public final class TrackerLookups implements LookupService {
         String digits = text.toLowerCase(Locale.ROOT);
         if (digits.matches("[0-9a-f]{64}-[0-9].*")) return new OfferedFile(wholeId(digits), null, false);
         Map<String, OfferedFile> found = new LinkedHashMap<>();
+        List<FileRow> offers;
         try {
-            addByName(found, text, owner);
+            offers = addByName(found, text, owner);
             if (ContentId.looksLikePrefix(digits)) addByPrefix(found, digits);
         } catch (TrackerException e) {
             if (!e.isPassing()) throw e;
             found.clear();
-            addCached(found, text, owner);
+            offers = addCached(found, text, owner);
             if (found.isEmpty()) throw e;
         }
         if (found.isEmpty()) throw notOffered(text, owner);
-        if (found.size() > 1) throw ambiguous(text, List.copyOf(found.values()));
+        if (found.size() > 1) throw AmbiguousFiles.failure(text, List.copyOf(found.values()), offers);
         return found.values().iterator().next();
     }
 
@@ -147,12 +147,13 @@ public final class TrackerLookups implements LookupService {
                 Advice.of("copy the whole id, or print it with: ").command("id FILE"));
     }
 
-    private void addByName(Map<String, OfferedFile> found, String text, @Nullable String owner)
+    /** Returns the offers of the added files. */
+    private List<FileRow> addByName(Map<String, OfferedFile> found, String text, @Nullable String owner)
             throws AgentException, IOException {
         try {
             SafeFileName.chosen(text);
         } catch (StoreException e) {
-            return; // no file can have this name
+            return List.of(); // no file can have this name
         }
         List<FileRow> rows = new ArrayList<>();
         for (String name : Spellings.of(text)) {
@@ -162,10 +163,11 @@ public final class TrackerLookups implements LookupService {
         }
         for (FileRow row : FileRow.preferServed(rows))
             found.put(row.content(), new OfferedFile(row.content(), row.name(), false));
+        return rows;
     }
 
     private void addByPrefix(Map<String, OfferedFile> found, String prefix) throws AgentException, IOException {
-        for (Content content : tracker.read(client -> client.contents(prefix, null, MAX_CANDIDATES + 1))
+        for (Content content : tracker.read(client -> client.contents(prefix, null, AmbiguousFiles.MAX_LISTED + 1))
                 .items()) {
             String id = content.content().toString();
             String name = content.names().isEmpty() ? null : content.names().getFirst();
@@ -173,7 +175,9 @@ public final class TrackerLookups implements LookupService {
         }
     }
 
-    private void addCached(Map<String, OfferedFile> found, String text, @Nullable String owner) throws IOException {
+    /** Returns the offers of the added files. */
+    private List<FileRow> addCached(Map<String, OfferedFile> found, String text, @Nullable String owner)
+            throws IOException {
         List<String> names = Spellings.of(text);
         String digits = text.toLowerCase(Locale.ROOT);
         boolean isPrefix = ContentId.looksLikePrefix(digits);
@@ -187,6 +191,7 @@ public final class TrackerLookups implements LookupService {
             if (names.contains(row.name())) found.put(row.content(), file);
             else found.putIfAbsent(row.content(), file);
         }
+        return matches;
     }
 
     private AgentException notOffered(String text, @Nullable String owner) throws AgentException, IOException {
@@ -198,16 +203,6 @@ public final class TrackerLookups implements LookupService {
                 Typos.nearest(text, names)
                         .map(name -> Advice.didYouMean("\"" + name + "\""))
                         .orElse(Advice.ofCommand("search WORD")));
-    }
-
-    private static AgentException ambiguous(String text, List<OfferedFile> files) {
-        StringBuilder message = new StringBuilder("\"" + text + "\" matches " + files.size() + " different files:");
-        for (OfferedFile file : files.subList(0, Math.min(files.size(), MAX_CANDIDATES))) {
-            String size = PlainFiles.size(ContentId.parse(file.content()).sizeBytes());
-            message.append("\n    " + file.content() + "  " + size + (file.name() == null ? "" : "  " + file.name()));
-        }
-        if (files.size() > MAX_CANDIDATES) message.append("\n    ...");
-        return ErrorCode.AMBIGUOUS.exception(message.toString(), "use the id, or a longer prefix of it");
     }
 
     @Override

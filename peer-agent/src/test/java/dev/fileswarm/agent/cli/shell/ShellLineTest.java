@@ -2,6 +2,8 @@ package dev.fileswarm.agent.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.text.ShellWord;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -87,5 +89,15 @@ class ShellLineTest {
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(12); i > 0; i--) text.append(letters.charAt(random.nextInt(letters.length())));
         return text.toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"it's' a", "a\tb'\\1\n", "\u00e4\u202e7", "$HOME *", "''"})
+    void a_printed_word_means_the_same_here_and_in_bash(String word) throws Exception {
+        String printed = ShellWord.printable(word);
+        Process bash = new ProcessBuilder("bash", "-c", "printf %s " + printed).start();
+
+        assertThat(words("get " + printed + " x")).containsExactly("get", word, "x");
+        assertThat(bash.getInputStream()).hasBinaryContent(word.getBytes(StandardCharsets.UTF_8));
     }
 }

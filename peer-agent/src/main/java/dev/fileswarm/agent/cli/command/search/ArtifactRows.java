@@ -49,13 +49,7 @@ final class ArtifactRows {
             if (isRequested) throw e;
             return false; // a tracker of a release without artifacts
         }
-        Table table = new Table(output, "artifact", "ARTIFACT", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE")
-                .optional("FILES", "PUSHED");
-        found.stream().filter(filter).forEach(version -> {
-            boolean isPrivate = version.scope().isPrivate();
-            String mark = isPrivate && output.isForPerson() ? " (private)" : "";
-            add(table, version, Map.of("private", isPrivate), version.reference() + mark);
-        });
+        Table table = table(output, found.stream().filter(filter).toList());
         if (table.size() == 0 && !isRequested) return false;
         table.print("no artifacts");
         if (found.size() == limit) output.note("more artifacts may exist; raise --limit to see them");
@@ -63,7 +57,18 @@ final class ArtifactRows {
         return true;
     }
 
-    /** Tells a program's user on stderr that there are artifacts, where its output shows no files and leaves them out. */
+    static Table table(Output output, List<ArtifactVersion> versions) {
+        Table table = new Table(output, "artifact", "ARTIFACT", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE")
+                .optional("FILES", "PUSHED");
+        versions.forEach(version -> {
+            boolean isPrivate = version.scope().isPrivate();
+            String mark = isPrivate && output.isForPerson() ? " (private)" : "";
+            add(table, version, Map.of("private", isPrivate), version.reference() + mark);
+        });
+        return table;
+    }
+
+    /** Tells a program's user on stderr that there are artifacts, which its output leaves out. */
     static void noteOmitted(
             Command command,
             boolean isRequested,
@@ -74,14 +79,16 @@ final class ArtifactRows {
         if (isRequested || command.output().isForPerson()) return;
         try {
             if (find(command, words, owner, MAX_CHECKED).stream().noneMatch(filter)) return;
-            command.output().note("there are artifacts, which this output leaves out; add --artifacts to see them");
+            command.output()
+                    .note(
+                            "there are artifacts (pushed folders), which this output leaves out; add --artifacts to see them");
         } catch (TrackerException e) {
             // the files have been answered, and an earlier tracker has no artifacts
         }
     }
 
-    private static List<ArtifactVersion> find(
-            Command command, @Nullable String words, @Nullable PeerName owner, int limit) throws IOException {
+    static List<ArtifactVersion> find(Command command, @Nullable String words, @Nullable PeerName owner, int limit)
+            throws IOException {
         return command.member()
                 .lookups()
                 .run(lookups -> lookups.artifacts(words, Objects.toString(owner, null), limit));

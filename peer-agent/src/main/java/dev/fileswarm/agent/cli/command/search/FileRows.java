@@ -3,10 +3,14 @@ package dev.fileswarm.agent.cli.command.search;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.offer.FileRow;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Shows rows of the table of files. */
 final class FileRows {
@@ -16,15 +20,26 @@ final class FileRows {
 
     private FileRows() {}
 
-    static Table table(Output output) {
-        return new Table(output, "file", "FILE", "OWNER", "ADDRESS", "PORT", "SIZE", "ID")
-                .optional("PORT", "ADDRESS", "ID");
+    /** The rows, with as many digits of each id as tell it from the others. For namesakes, a person also gets the time. */
+    static Table table(Output output, List<FileRow> rows) {
+        boolean withTime = output.isForPerson() && hasNamesakes(rows);
+        Table table = withTime
+                ? new Table(output, "file", "FILE", "OWNER", "ADDRESS", "PORT", "SIZE", "ID", "OFFERED")
+                        .optional("PORT", "ADDRESS")
+                : new Table(output, "file", "FILE", "OWNER", "ADDRESS", "PORT", "SIZE", "ID")
+                        .optional("PORT", "ADDRESS", "ID");
+        int digits = shownDigits(rows);
+        rows.forEach(row -> add(output, table, row, digits, withTime));
+        return table;
     }
 
-    /** Shows the rows, with as many digits of each id as tell it from the others. */
-    static void addAll(Output output, Table table, List<FileRow> rows) {
-        int digits = shownDigits(rows);
-        rows.forEach(row -> add(output, table, row, digits));
+    private static boolean hasNamesakes(List<FileRow> rows) {
+        Map<String, String> contents = new HashMap<>();
+        for (FileRow row : rows) {
+            String other = contents.put(row.name(), row.content());
+            if (other != null && !other.equals(row.content())) return true;
+        }
+        return false;
     }
 
     /** Explains the offers that no agent serves. */
@@ -52,7 +67,7 @@ final class FileRows {
         return digits;
     }
 
-    private static void add(Output output, Table table, FileRow row, int digits) {
+    private static void add(Output output, Table table, FileRow row, int digits, boolean withTime) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("file", row.name());
         fields.put("owner", row.owner());
@@ -63,13 +78,14 @@ final class FileRows {
         fields.put("online", row.online());
         if (row.sha1() != null) fields.put("sha1", row.sha1());
         if (row.agentless()) fields.put("agentless", true);
-        table.add(
-                fields,
+        List<String> cells = new ArrayList<>(List.of(
                 row.name(),
                 row.agentless() && output.isForPerson() ? row.owner() + " (no agent)" : row.owner(),
                 row.host() == null ? "-" : row.host(),
                 row.port() == 0 ? "-" : Integer.toString(row.port()),
                 Sizes.of(row.size()),
-                row.content().substring(0, Math.min(digits, row.content().length())));
+                row.content().substring(0, Math.min(digits, row.content().length()))));
+        if (withTime) cells.add(Times.local(Objects.toString(row.offeredAt(), "-")));
+        table.add(fields, cells.toArray(String[]::new));
     }
 }

@@ -4,7 +4,6 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.Failures;
-import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Arguments;
@@ -75,7 +74,7 @@ public final class ListCommand extends Command {
             show(
                     found.rows(),
                     output().wording("no online machine offers any files", "no files are offered by anybody online"));
-        if (found.rows().isEmpty()) ArtifactRows.noteOmitted(this, artifacts, null, null, _ -> true);
+        ArtifactRows.noteOmitted(this, artifacts, null, null, _ -> true);
         // A running agent keeps the list itself, but one that has just started has none yet.
         if (!member().lookups().ranInAgent() || !Files.exists(home().file(HomeFile.TABLE))) keep(found);
         if (found.cut()) output().note(MORE);
@@ -146,9 +145,7 @@ public final class ListCommand extends Command {
     }
 
     private void show(List<FileRow> rows, String whenEmpty) {
-        Table table = FileRows.table(output());
-        FileRows.addAll(output(), table, rows);
-        table.print(whenEmpty);
+        FileRows.table(output(), rows).print(whenEmpty);
         FileRows.noteAgentless(output(), rows);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.Table;
@@ -78,7 +80,7 @@ record PathRows(Output output, boolean isShown, FoundPaths found) {
         }
     }
 
-    private static void add(Table table, FoundPaths.Item item) {
+    private void add(Table table, FoundPaths.Item item) {
         String reference = String.join("/", item.owner(), item.name(), item.path());
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("reference", reference);
@@ -88,6 +90,12 @@ record PathRows(Output output, boolean isShown, FoundPaths found) {
         fields.put("path", item.path());
         fields.put("size", item.size());
         fields.put("online", item.online());
-        table.add(fields, Sizes.of(item.size()), reference);
+        table.add(fields, Sizes.of(item.size()), shown(reference));
+    }
+
+    /** A person gets a word to paste. A pipe gets the path itself, unless the table would alter it. */
+    private String shown(String reference) {
+        boolean isIntact = Printable.of(reference).stripTrailing().equals(reference);
+        return isIntact && !output.isForPerson() ? reference : ShellWord.printable(reference);
     }
 }

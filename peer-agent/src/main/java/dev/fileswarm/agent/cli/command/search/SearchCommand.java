@@ -87,8 +87,7 @@ public final class SearchCommand extends Command implements Lacking {
         PathRows inFolders = PathRows.find(this, paths, filter, limit);
         boolean hasArtifacts = ArtifactRows.show(
                 this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
-        Table table = FileRows.table(output());
-        FileRows.addAll(output(), table, found.rows());
+        Table table = FileRows.table(output(), found.rows());
         if (!(hasArtifacts || inFolders.hasRows()) || table.size() > 0) table.print("no file matches");
         if (inFolders.hasRows() && table.size() > 0) output().line("");
         inFolders.print();

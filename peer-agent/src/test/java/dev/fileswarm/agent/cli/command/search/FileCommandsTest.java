@@ -371,9 +371,9 @@ class FileCommandsTest {
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err())
-                .contains(REPORT.toString())
-                .contains(FILM.toString())
-                .contains("use the id");
+                .contains("aaaaaaaa0000  976.6 KiB  offered by Bob")
+                .contains("aaaabbbb0000  4.7 GiB  offered by carl")
+                .contains("use one of these ids");
     }
 
     @Test
@@ -411,7 +411,16 @@ class FileCommandsTest {
         var ran = stranger.run("search-file", "aaaaaaaa");
 
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).contains(REPORT.toString()).contains(twin.toString());
+        assertThat(ran.err()).contains("aaaaaaaa0000  976.6 KiB  one", "aaaaaaaab000  5 bytes  two");
+    }
+
+    @Test
+    void ids_that_begin_alike_are_listed_whole() {
+        ContentId twin = content("aaaaaaaa0000b", 5);
+        tracker.addOffer("one", "Bob", REPORT);
+        tracker.addOffer("one", "carl", twin);
+
+        assertThat(stranger.run("search-file", "one").err()).contains(REPORT.toString(), twin.toString());
     }
 
     @Test
