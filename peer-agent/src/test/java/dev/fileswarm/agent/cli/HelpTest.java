@@ -29,7 +29,7 @@ class HelpTest {
     }
 
     @Test
-    void the_overview_fits_one_screen_and_leads_with_the_four_main_commands() {
+    void the_overview_fits_one_screen_and_leads_with_the_main_commands() {
         String help = fileswarm.onTerminal(80).run("help").out();
 
         assertThat(help.lines()).hasSizeLessThan(23).allMatch(line -> line.length() <= 80);
@@ -37,8 +37,13 @@ class HelpTest {
                 .containsSubsequence(
                         "fileswarm join",
                         "fileswarm push",
+                        "--watch",
                         "fileswarm subscribe",
+                        "fileswarm offer",
+                        "--readers",
+                        "fileswarm search",
                         "fileswarm get",
+                        "fileswarm page",
                         "Topics:",
                         "rollouts",
                         "fileswarm help --all")

@@ -19,7 +19,7 @@ public final class Overview {
         this.page = new HelpPage(screen);
     }
 
-    /** The four main commands and the topics, on one screen of 80 by 24. */
+    /** The main commands and the topics, on one screen of 80 by 24. */
     public String brief() {
         addOpening();
         SequencedMap<String, String> topics = new LinkedHashMap<>();
@@ -27,8 +27,7 @@ public final class Overview {
         page.heading("Topics");
         page.list(topics);
         page.blank();
-        page.paragraph("One topic or command: fileswarm help NAME");
-        page.paragraph("All commands, global options and exit statuses: fileswarm help --all");
+        page.paragraph("More: fileswarm help TOPIC, fileswarm help COMMAND, fileswarm help --all");
         return page.toString();
     }
 
@@ -69,9 +68,12 @@ public final class Overview {
         page.blank();
         SequencedMap<String, String> first = new LinkedHashMap<>();
         first.put("fileswarm join 'LINK'", "Join with the tracker's link");
-        first.put("fileswarm push DIR NAME", "Publish a folder's next version");
-        first.put("fileswarm subscribe OWNER/NAME --into DIR", "Keep a folder up to date");
-        first.put("fileswarm get OWNER/NAME", "Download a version once");
+        first.put("fileswarm push DIR NAME [--watch]", "Publish a folder [at every change]");
+        first.put("fileswarm subscribe OWNER/NAME --into DIR", "Keep a copy of it up to date");
+        first.put("fileswarm offer FILE [--readers ben]", "Share a file [only with ben]");
+        first.put("fileswarm search WORD", "Find files, also inside folders");
+        first.put("fileswarm get NAME", "Download a file or folder once");
+        first.put("fileswarm page", "Use Fileswarm in a browser");
         page.examples(first);
     }
 
