@@ -18,6 +18,11 @@ public interface Answers {
         return false;
     }
 
+    /** Whether a shell reads its commands from the standard input, so that a command must leave it alone. */
+    default boolean isShell() {
+        return false;
+    }
+
     /** The answer, blanks around it left out; empty at the end of the input. */
     Optional<String> ask(String question);
 

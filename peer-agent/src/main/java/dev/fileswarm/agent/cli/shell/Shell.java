@@ -82,12 +82,15 @@ public final class Shell {
     }
 
     private boolean isOneCommand(ShellLine line) {
+        return isKnown(line) && !TextLines.hasText(line);
+    }
+
+    private boolean isKnown(ShellLine line) {
         String word = lower(line.word(0));
-        boolean isKnown = OldWords.meaningOf(line) != null
+        return OldWords.meaningOf(line) != null
                 || OUTSIDE.contains(word)
                 || ENDINGS.contains(word)
                 || host.commands().contains(word);
-        return isKnown && !TextLines.hasText(line);
     }
 
     private String prompt() {
@@ -161,7 +164,8 @@ public final class Shell {
             arguments.addAll(paths.expand(arguments, question.option() + "=" + answer));
             return;
         }
-        if (answer.startsWith("-") && !arguments.contains("--")) arguments.add("--");
+        if (answer.startsWith("-") && !arguments.contains("--") && TextLines.takesOptions(arguments))
+            arguments.add("--");
         arguments.addAll(paths.expand(arguments, answer));
     }
 
@@ -185,7 +189,7 @@ public final class Shell {
     /** The command that sends the line as a message. Pressing Enter at every question sends nothing. */
     private Optional<String> askHowToSend() {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
-            String name = console.answer("Send it as a message? Machine name, or Enter for everyone: ")
+            String name = answerUnlessCommand("Send it as a message? Machine name, or Enter for everyone: ")
                     .orElse(null);
             if (name == null) break;
             if (name.isEmpty())
@@ -198,10 +202,20 @@ public final class Shell {
     }
 
     private boolean confirms(String question) {
-        return console.answer(question + " [y/N] ")
+        return answerUnlessCommand(question + " [y/N] ")
                 .map(Shell::lower)
                 .filter(CONSENTS::contains)
                 .isPresent();
+    }
+
+    /** After a typo, people type the command again without reading the question. It then runs next, and there is no answer. */
+    private Optional<String> answerUnlessCommand(String question) {
+        Optional<String> answer = console.answer(question);
+        ShellLine line = withoutOwnName(ShellLine.of(answer.orElse("")));
+        if (line.isEmpty() || !isKnown(line)) return answer;
+        if (line.size() == 1 && OUTSIDE.contains(lower(line.word(0)))) return answer; // a machine such as "build"
+        pasted = answer.orElseThrow();
+        return Optional.empty();
     }
 
     private static boolean isName(String text) {

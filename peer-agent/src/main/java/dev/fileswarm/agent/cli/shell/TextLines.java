@@ -19,9 +19,15 @@ final class TextLines {
         List<String> arguments = new ArrayList<>(words.subList(0, textAt));
         String text = line.rest(textAt);
         boolean isHelp = text.equals("--help") || text.equals("-h");
-        if (text.startsWith("-") && !isHelp) arguments.add("--");
+        if (text.startsWith("-") && !isHelp && takesOptions(arguments)) arguments.add("--");
         arguments.add(text);
         return arguments;
+    }
+
+    /** Whether an option may follow. A command with a text reads none after its first operand, and would send a {@code --}. */
+    static boolean takesOptions(List<String> arguments) {
+        return !hasText(ShellLine.ofWords(arguments))
+                || arguments.stream().skip(1).allMatch(word -> word.startsWith("-"));
     }
 
     /** Whether the line belongs to a command that ends in a text. */

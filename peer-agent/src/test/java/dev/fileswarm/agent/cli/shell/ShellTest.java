@@ -73,7 +73,7 @@ class ShellTest {
                 .containsExactly(
                         List.of("message", "bob", "don't say \"hi\"  twice"),
                         List.of("broadcast", "'tis late"),
-                        List.of("private", "bob", "--", "-x is an option"),
+                        List.of("private", "bob", "-x is an option"),
                         List.of("private", "SAY", "bob", "a  b"),
                         List.of("private", "start", "bob"));
     }
@@ -118,7 +118,7 @@ class ShellTest {
         run(console);
 
         assertThat(console.asked).containsExactly("Whom?", "Which text?", "Whom?", "Which text?");
-        assertThat(host.ran).containsExactly(List.of("message", "bob", "--", "-- hi"), List.of("list"));
+        assertThat(host.ran).containsExactly(List.of("message", "bob", "-- hi"), List.of("list"));
     }
 
     @Test
@@ -169,7 +169,7 @@ class ShellTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "n", "no", "list", "yes please", ScriptedConsole.CTRL_C})
+    @ValueSource(strings = {"", "n", "no", "yes please", ScriptedConsole.CTRL_C})
     void a_typo_is_broadcast_only_after_an_explicit_yes(String answer) {
         ScriptedConsole console = terminal("sl", "", answer, "who");
 
@@ -177,6 +177,15 @@ class ShellTest {
 
         assertThat(host.ran).containsExactly(List.of("who"));
         assertThat(console.seen()).contains("nothing sent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"list", "get a.txt", "message bob hi"})
+    void a_command_typed_at_either_question_after_a_typo_runs(String command) {
+        run(terminal("sl", command, "sl", "", command, "sl", "quit", "who"));
+
+        List<String> words = List.of(command.split(" "));
+        assertThat(host.ran).containsExactly(words, words);
     }
 
     @Test

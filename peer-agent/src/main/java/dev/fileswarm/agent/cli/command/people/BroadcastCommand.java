@@ -23,12 +23,12 @@ import picocli.CommandLine.Parameters;
             "  fileswarm broadcast lunch is ready"
         })
 public final class BroadcastCommand extends Command implements TextArguments.TakesText {
-    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "The message.")
+    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "The message, or - to read it from stdin.")
     List<String> text;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        String said = TextArguments.joined(text);
+        String said = TextArguments.read(text, invocation());
         BroadcastReport report = agent().start().people().broadcast(said);
         output().done("sent to " + Count.of(report.recipients(), "peer"));
         if (report.withheld() > 0) {

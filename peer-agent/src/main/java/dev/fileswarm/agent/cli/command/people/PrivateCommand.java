@@ -47,7 +47,11 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The machine.")
     String name;
 
-    @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "The message.")
+    @Parameters(
+            index = "2..*",
+            arity = "0..*",
+            paramLabel = "TEXT",
+            description = "The message, or - to read it from stdin.")
     List<String> text = List.of();
 
     @Override
@@ -91,7 +95,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     }
 
     private ExitStatus say(String peer, List<String> words) throws IOException, AgentException, InterruptedException {
-        String said = TextArguments.joined(words);
+        String said = TextArguments.read(words, invocation());
         NamedPeer.people(invocation(), peer).sayPrivate(peer, said);
         return done(peer, output().wording("sent to " + peer, "said to " + peer));
     }

@@ -158,6 +158,11 @@ final class CommandHost implements ShellHost {
         }
 
         @Override
+        public boolean isShell() {
+            return true;
+        }
+
+        @Override
         public boolean isPrompt() {
             return console.isTerminal();
         }

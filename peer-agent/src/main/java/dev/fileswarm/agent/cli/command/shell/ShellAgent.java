@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
+import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
@@ -118,7 +119,7 @@ final class ShellAgent implements AutoCloseable {
                 Optional<AgentService> agent = agent();
                 if (agent.isPresent()) {
                     wasThere = true;
-                    agent.get().people().follow(this::show);
+                    follow(agent.get().people());
                 }
             } catch (ConnectException e) {
                 wasThere = false; // it is just ending
@@ -131,6 +132,12 @@ final class ShellAgent implements AutoCloseable {
             retries = wasThere ? 0 : retries + 1;
             awaitChange(BACKOFF.delay(retries).toMillis());
         }
+    }
+
+    private void follow(PeopleService people) throws AgentException, IOException, InterruptedException {
+        List<Long> summedUp = notices.sumUpUploads(people.unread());
+        if (!summedUp.isEmpty()) people.markRead(summedUp);
+        people.follow(this::show);
     }
 
     /** Once, however often it is tried again. */

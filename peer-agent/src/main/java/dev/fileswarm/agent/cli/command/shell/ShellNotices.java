@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.shell;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.people.NoticeText;
@@ -10,16 +11,52 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Notices as a shell prints them: one line each, whatever somebody wrote into it. */
 final class ShellNotices {
     private static final Duration OLD = Duration.ofMinutes(1);
     private static final DateTimeFormatter DAY_AND_TIME = DateTimeFormatter.ofPattern("dd MMM HH:mm");
 
+    private static final int MAX_NAMED = 3;
+
     private final Output output;
 
     ShellNotices(Output output) {
         this.output = output;
+    }
+
+    /** Shows a person several past uploads as one line, and returns the numbers of the notices that it stands for. */
+    List<Long> sumUpUploads(List<NoticeEntry> unread) {
+        List<Long> numbers = new ArrayList<>();
+        Set<String> files = new TreeSet<>();
+        Set<String> machines = new TreeSet<>();
+        for (NoticeEntry entry : unread) {
+            switch (entry.notice()) {
+                case Notice.ServeStarted started -> {
+                    files.add(started.file());
+                    machines.add(started.peer());
+                }
+                case Notice.ServeFinished finished -> {
+                    files.add(finished.file());
+                    machines.add(finished.peer());
+                }
+                default -> {
+                    continue;
+                }
+            }
+            numbers.add(entry.number());
+        }
+        if (!output.isForPerson() || numbers.size() <= 2) return List.of(); // one upload has two notices
+        output.note("earlier uploads: " + named(files, "file") + " to " + named(machines, "machine"));
+        return numbers;
+    }
+
+    private static String named(Set<String> names, String noun) {
+        return names.size() > MAX_NAMED ? Count.of(names.size(), noun) : Printable.excerpt(String.join(", ", names));
     }
 
     void show(NoticeEntry entry) {

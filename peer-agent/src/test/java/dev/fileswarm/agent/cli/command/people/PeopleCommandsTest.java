@@ -80,6 +80,43 @@ class PeopleCommandsTest {
     }
 
     @Test
+    void a_terminal_says_that_the_recipient_is_offline() {
+        tracker.addPeer("erik", null, false);
+
+        assertThat(annaAgain().onTerminal().run("message", "erik", "hi").out()).contains("offline");
+        assertThat(annaAgain().onTerminal().run("message", "bob", "there?").out())
+                .isEqualTo("sent to bob\n");
+        assertThat(anna.run("message", "erik", "hi").out()).isEqualTo("sent to erik\n");
+        inbox(bob, "there?");
+    }
+
+    @Test
+    void a_lone_dash_sends_the_input() {
+        anna.run("private", "start", "bob");
+        for (String command : List.of("message bob -", "broadcast -", "private bob -", "private say bob -")) {
+            annaAgain().typing("hi by " + command + "\n").run(command.split(" "));
+            inbox(bob, ": hi by " + command + "\n");
+        }
+        anna.run("private", "stop", "bob");
+        inbox(bob, "closed");
+        fails(annaAgain().typing("\n").run("message", "bob", "-"), 2, "is empty");
+        fails(annaAgain().typing("x".repeat(20_000)).run("message", "bob", "-"), 2, "too long");
+    }
+
+    @Test
+    void in_the_shell_a_dash_is_text() {
+        annaAgain().typing("message bob -\nbroadcast -\nmessage bob next\n").run("shell");
+
+        assertThat(inbox(bob, "anna: next").lines())
+                .filteredOn(line -> line.endsWith(": -"))
+                .hasSize(2);
+    }
+
+    private CommandLineRunner annaAgain() {
+        return new CommandLineRunner(anna.home().getParent()).with("FILESWARM_TRACKER", tracker.url());
+    }
+
+    @Test
     void broadcast_TEXT_warns_with_a_count_when_somebody_has_blocked_you() {
         tracker.people.block("dora", "anna");
         tracker.addPeer("dora", null, true);

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ShellNoticesTest {
@@ -75,5 +77,21 @@ class ShellNoticesTest {
     void what_is_old_has_its_time() {
         assertThat(shown(now.minus(Duration.ofHours(3)), from("ben", "hello")))
                 .matches("\\d\\d \\w+ \\d\\d:\\d\\d  ben: hello\n");
+    }
+
+    @Test
+    void past_uploads_are_one_line_on_a_terminal() {
+        List<NoticeEntry> unread = new ArrayList<>(List.of(new NoticeEntry(0, now, from("ben", "hello"))));
+        for (int i = 1; i <= 50; i++)
+            unread.add(new NoticeEntry(i, now, new Notice.ServeStarted("ben", "f" + i, "id")));
+        Surroundings surroundings =
+                new CommandLineRunner(Path.of("")).onTerminal().surroundings(printed, printed);
+
+        assertThat(new ShellNotices(Output.of(surroundings, new GlobalOptions())).sumUpUploads(unread))
+                .hasSize(50)
+                .doesNotContain(0L);
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .endsWith("earlier uploads: 50 files to ben\n")
+                .containsOnlyOnce("\n");
     }
 }
