@@ -9642,10 +9642,6 @@ paths:
         required: false
         schema:
           type: string
-          not:
-            type: string
-            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
-          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
       - in: query
         name: owner
         required: false

@@ -35,6 +35,7 @@ class Constraints implements GlobalOpenApiCustomizer {
             entry("listSuccessions.name", ValueSchemas::peerName),
             entry("replaceKey.name", ValueSchemas::peerName),
             entry("offers.name", ValueSchemas::fileName),
+            entry("searchPaths.name", _ -> {}), // a file in a folder may have any name
             entry("NewOffer.name", ValueSchemas::fileName),
             entry("artifacts.name", ValueSchemas::artifactName),
             entry("artifacts.tag", ValueSchemas::tagName),
