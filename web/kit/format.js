@@ -5,6 +5,9 @@ const MINUTE = 60;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
+/** Control characters, and those that reorder the text around them. */
+const UNPRINTABLE = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
+
 const numbers = new Intl.NumberFormat('en');
 const moments = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 const times = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' });
@@ -97,5 +100,20 @@ export function ago(instant) {
  * @returns {string} the text as one word of a POSIX shell command, quoted if necessary
  */
 export function shellWord(text) {
+  // A terminal acts on a pasted control character, even between quotes.
+  if (printable(text) !== text) return `$'${text.replace(/['\\]/g, '\\$&').replace(UNPRINTABLE, octalEscapes)}'`;
   return /^[\w./:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}
+
+/**
+ * @param {string} name
+ * @returns {string} the name with an escape for each character that could disguise it
+ */
+export function printable(name) {
+  return name.replace(UNPRINTABLE, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
+/** @param {string} character */
+function octalEscapes(character) {
+  return Array.from(new TextEncoder().encode(character), (byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
 }

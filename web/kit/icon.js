@@ -17,6 +17,7 @@ const PATHS = {
   download: 'M12 4v11M7 10.5l5 5 5-5M4 20h16',
   file: 'M6 3h8l5 5v13H6zM13.5 3.5v5h5',
   folder: 'M3 5h6l2 3h10v11H3z',
+  'folder-download': 'M3 5h6l2 3h10v11H3zM12 10.5v6M9.5 14l2.5 2.5 2.5-2.5',
   link: 'M9.5 14.5l5-5M11 7l1.5-1.5a4.2 4.2 0 0 1 6 6L17 13M13 17l-1.5 1.5a4.2 4.2 0 0 1-6-6L7 11',
   lock: 'M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4',
   machine: 'M3 4h18v12H3zM8 20h8M12 16v4',

@@ -40,6 +40,7 @@ const CONTROLS = 'a[href], button, input, select';
  * @param {(row: T) => string} [props.rowName] names a row in the label of its checkbox
  * @param {Column<T>[]} props.columns
  * @param {Sort} [props.defaultSort] without it the rows keep their order until the user sorts them
+ * @param {?string} [props.current] the key of a row to mark, and to move to when it appears
  * @param {ReadonlySet<string>} [props.selected] the keys of the selected rows
  * @param {(keys: Set<string>) => void} [props.onSelect] makes rows selectable
  * @param {(row: T) => void} [props.onOpen] called on a click and on Enter
@@ -53,6 +54,7 @@ export function Table({
   rowName = rowKey,
   columns,
   defaultSort,
+  current,
   selected = new Set(),
   onSelect,
   onOpen,
@@ -73,6 +75,10 @@ export function Table({
   const sorted = useMemo(() => (sortValue ? sortBy(rows, sortValue, sort?.descending) : rows), [rows, sort]);
   const keys = useMemo(() => sorted.map(rowKey), [sorted]);
   const { active, setActive, moveTo } = useActiveRow(body, keys);
+  const currentIndex = useMemo(() => (current ? keys.indexOf(current) : -1), [keys, current]);
+  useEffect(() => {
+    if (currentIndex >= 0) moveTo(currentIndex);
+  }, [current, currentIndex >= 0]);
 
   const { start, end } = useVisibleRows(body, rowHeight);
   const isAtEnd = end >= rows.length;
@@ -132,6 +138,7 @@ export function Table({
         role="row"
         class=${onOpen ? 'table-row opens' : 'table-row'}
         aria-rowindex=${index + 2}
+        aria-current=${index === currentIndex ? 'true' : undefined}
         aria-selected=${onSelect ? isSelected : undefined}
         tabindex=${index === active ? 0 : -1}
         style=${{ top: `${index * rowHeight}px`, height: `${rowHeight}px` }}

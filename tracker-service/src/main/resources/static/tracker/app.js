@@ -18,6 +18,7 @@ import { MemberView } from './member.js';
 import { MembersView } from './members.js';
 import { MirroredRepositoryView, MirrorsView } from './mirrors.js';
 import { OverviewView } from './overview.js';
+import { FolderView } from './paths.js';
 import { RolloutView } from './rollout.js';
 import { RolloutsView } from './rollouts.js';
 import { SessionContext, signOut, useSessionPoll } from './session.js';
@@ -93,6 +94,8 @@ function view(path) {
       return html`<${ArtifactView} owner=${owner} name=${name} />`;
     case 'files/0':
       return html`<${FilesView} />`;
+    case 'files/2':
+      return html`<${FolderView} owner=${owner} name=${name} />`;
     case 'mirrors/0':
       return html`<${MirrorsView} />`;
     case 'mirrors/2':

@@ -50,6 +50,7 @@ export function ArtifactView({ owner, name }) {
 
   return html`
     <${ViewHeader} title=${title} crumbs=${crumbs} subtitle=${describeLength(versions, 'version')}>
+      <a class="button" href=${href(['files', owner, name])}><${Icon} name="folder" />Browse files</a>
       <${CopyButton} label="Copy download command" text=${`fileswarm get ${shellWord(title)}`} />
       ${operator && html`<button type="button" class="danger" onClick=${remove}><${Icon} name="trash" />Remove</button>`}
     <//>

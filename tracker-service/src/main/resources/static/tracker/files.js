@@ -1,18 +1,19 @@
-// The list of offered files.
+// The list of offered files, and a search that also looks inside pushed folders.
 
 import { Command, CopyButton } from '/kit/copy.js';
 import { ago, moment, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
-import { setParams, useRoute } from '/kit/router.js';
+import { href, setParams, useRoute } from '/kit/router.js';
 import { SearchField } from '/kit/search.js';
-import { Card, ViewHeader } from '/kit/shell.js';
+import { Card, Tabs, ViewHeader } from '/kit/shell.js';
 import { Empty } from '/kit/status.js';
 import { removeOffer } from './actions.js';
 import { request } from './api.js';
 import { Copies } from './copies.js';
 import { describeLength, ListTable, useList } from './list.js';
+import { PathResults, usePathSearch } from './paths.js';
 import { useSession } from './session.js';
 
 /** @import { Column } from '/kit/table.js' */
@@ -53,8 +54,17 @@ const COLUMNS = [
 
 export function FilesView() {
   const { operator } = useSession().overview;
-  const q = useRoute().params.get('q') ?? '';
+  const { params } = useRoute();
+  const q = params.get('q') ?? '';
   const list = useList(['offers'], { q });
+  const paths = usePathSearch(q);
+  const pathCount = paths.data?.items.length;
+  const isOnlyPaths = q !== '' && params.get('kind') === 'paths';
+  const showsOffers = !isOnlyPaths && !(pathCount && list.items?.length === 0);
+  const tabs = [
+    { label: 'All', href: href(['files'], { q }), current: !isOnlyPaths },
+    { label: 'In folders', href: href(['files'], { q, kind: 'paths' }), current: isOnlyPaths, count: pathCount },
+  ];
 
   /** @param {Offer} offer */
   const renderActions = (offer) => html`
@@ -65,15 +75,17 @@ export function FilesView() {
     </button>`}
   `;
   const empty = q
-    ? html`<${Empty} title="No file matches">Search matches the beginnings of words. Try fewer or shorter words.<//>`
-    : html`<${Empty} icon="file" title="No files yet">Offer one from any machine.<${Command} text="fileswarm offer FILE" /><//>`;
+    ? html`<${Empty} title="No offered file matches">Search matches the beginnings of words. Try fewer or shorter words.<//>`
+    : html`<${Empty} icon="file" title="No offered files yet">Search to find the files in pushed folders, or offer one from any machine.<${Command} text="fileswarm offer FILE" /><//>`;
   return html`
     <${ViewHeader} title="Files" />
     <div class="toolbar">
       <${SearchField} label="Search files" value=${q} onSearch=${(/** @type {string} */ text) => setParams({ q: text })} />
-      <span class="muted" role="status">${describeLength(list, 'file')}</span>
+      <span class="muted" role="status">${showsOffers && describeLength(list, 'file')}</span>
     </div>
-    <${Card} flush>
+    ${q && html`<${Tabs} label="Kinds" items=${tabs} />`}
+    ${showsOffers &&
+    html`<${Card} flush>
       <${ListTable}
         label="Files"
         list=${list}
@@ -82,7 +94,8 @@ export function FilesView() {
         defaultSort=${{ key: 'name' }}
         empty=${empty}
       />
-    <//>
+    <//>`}
+    ${q && html`<${PathResults} search=${paths} />`}
   `;
 }
 

@@ -23,6 +23,8 @@ class PageTest {
     private static final String FILM =
             "paula's <b>film 東京物語 – Директорская версия with a very long name (restored).mkv";
     private static final String REVIEW = "<b>review.txt";
+    private static final String LAB = "<b>50% #1?a=b&c+d";
+    private static final String BLOT = "western's <i>blot [1]*.md";
     private static final String ROW = "[role=row]";
 
     @TempDir
@@ -56,6 +58,7 @@ class PageTest {
             chooseFolderAndLimit();
             downloadFile();
             downloadPartOfArtifact();
+            findInFolder();
             share();
             subscribe();
             takeTurns();
@@ -118,6 +121,8 @@ class PageTest {
     private void downloadPartOfArtifact() throws IOException {
         network.file("model/weights/shard-1.bin", 50_000, 2);
         network.file("model/weights/شظية-2.bin", 50_000, 2);
+        network.file("model/" + LAB + "/" + BLOT, 100, 7);
+        network.file("model/" + LAB + "/.profile", 100, 8);
         Path model = network.file("model/config.json", 100, 2).getParent();
         paula.run("push", model.toString(), "page-model", "--snapshot").expect(0);
         Path changed = network.file("model/weights/shard-1.bin", 60_000, 3);
@@ -146,6 +151,28 @@ class PageTest {
         assertThat(into.resolve("page-model/config.json")).doesNotExist();
     }
 
+    private void findInFolder() {
+        browser.click("nav a", "Browse");
+        browser.await("input[type=search]").sendKeys("western");
+        browser.await(ROW, "paula/page-model/" + LAB);
+        checkLook("agent-paths");
+        browser.click("button[aria-label^='Download western']");
+        awaitDownload(BLOT);
+        browser.click("button[aria-label^='Download the folder']");
+        awaitDownload(LAB + "/" + BLOT);
+
+        browser.click(ROW + " a", BLOT);
+        browser.await(ROW + "[aria-current]:focus", BLOT);
+        browser.click("button[aria-label='Download .profile']");
+        awaitDownload("page-model/" + LAB + "/.profile");
+        assertThat(into.resolve(".profile")).doesNotExist();
+    }
+
+    private void awaitDownload(String path) {
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() -> assertThat(into.resolve(path)).isNotEmptyFile());
+    }
+
     private void share() throws IOException {
         Path notes = network.file("outbox/petes-notes.txt", 2_000, 4);
         network.file("outbox/plan.txt", 1_000, 4);
@@ -158,9 +185,11 @@ class PageTest {
         browser.click("dialog button", "Offer 1 selected");
         browser.click("dialog button", "Done");
 
-        browser.click("button", "Push a folder");
+        browser.click("button", "Offer files");
         pick(notes.getParent());
-        browser.click("dialog button", "Choose this folder");
+        browser.click("dialog button", "Offer this folder");
+        browser.await("dialog [role=alert]", "under their names alone");
+        browser.click("dialog button", "Push instead");
         browser.await("dialog input[name=message]").sendKeys("First");
         browser.await("dialog input[name=readers]").sendKeys("@editors");
         replaceText(browser.await("dialog input[name=name]"), "out*box");
@@ -305,10 +334,10 @@ class PageTest {
         browser.click("button", "Push again");
         browser.await("dialog button", "Push anyway");
         checkLook("agent-push-again");
-        browser.confirm("Cancel");
 
         Files.move(petes.resolve(REVIEW), folder.resolve("set-aside"));
-        browser.click("button", "Update");
+        browser.click("dialog button", "Update");
+        browser.await(".change-list", "What will change");
         browser.await(".change-list", REVIEW);
         browser.click("dialog button", "Update");
         browser.await("dialog", "Updated to pete/Reviews:v2");
@@ -323,6 +352,7 @@ class PageTest {
         paula.run("push", paulas.toString(), "pete/Reviews").expect(0);
         browser.click("dialog button", "Push");
         browser.await("dialog [role=alert]", "late.txt");
+        browser.await("dialog button", "Update");
         browser.click("dialog button", "Push anyway");
         assertThat(browser.await("dialog", "Pushed pete/Reviews:v4").getText()).doesNotContain("unavailable");
         browser.confirm("Done");

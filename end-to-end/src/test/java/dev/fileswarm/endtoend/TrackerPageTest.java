@@ -148,6 +148,48 @@ class TrackerPageTest {
     }
 
     @Test
+    void a_file_is_found_inside_a_folder_after_a_sign_in_and_opens_there() throws IOException {
+        String inner = "<b>50% #1?a=b&c+d";
+        for (int i = 0; i < 60; i++) network.file("lab/" + inner + "/assay-" + i, 10, i);
+        Path file = network.file("lab/" + inner + "/western's <i>blot.md", 10, 1);
+        ann.run("push", file.getParent().getParent().toString()).expect(0);
+
+        open("files?q=western");
+        browser.click(".notice a", "Sign in");
+        browser.await("input[name=token]").sendKeys(operatorToken, Keys.ENTER);
+        browser.await(ROW, "ann/lab/" + inner);
+        browser.run("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
+        browser.click(ROW + " button");
+        assertThat(browser.run("return window.copied"))
+                .isEqualTo("fileswarm get 'ann/lab/" + inner + "/western'\\''s <i>blot.md'");
+        browser.click(ROW + " a", "western's <i>blot.md");
+        browser.await(ROW + "[aria-current]:focus", "western");
+        browser.click(".tree-path a", "lab");
+        assertThat(browser.await(ROW, inner).getText()).contains("61", "610 B");
+        browser.assertPresentable("folder");
+        browser.click(ROW + " a", inner);
+        browser.await(ROW, "assay-0");
+    }
+
+    @Test
+    void a_listed_path_cannot_disguise_itself_and_unsearched_folders_are_counted() {
+        signInAndOpen("files");
+        browser.run("""
+                const items = [{ owner: 'ann', name: 'lab', version: 1, path: "it's\\n\\u202etxt.exe", size: 1, online: false }];
+                const original = fetch;
+                window.fetch = async (url, options) =>
+                  url.startsWith('/api/v1/paths') ? Response.json({ items, next: 'more', unsearched: 2 }) : original(url, options);
+                navigator.clipboard.writeText = async (text) => { window.copied = text; };
+                """);
+        open("files?q=txt&kind=paths");
+        browser.await(".notice", "2 folders could not be searched");
+        browser.await(".card", "Add a word to see others");
+        browser.click(browser.await(ROW, "it's\\u000a\\u202etxt.exe"), "button");
+        assertThat(browser.run("return window.copied"))
+                .isEqualTo("fileswarm get $'ann/lab/it\\'s\\012\\342\\200\\256txt.exe'");
+    }
+
+    @Test
     void a_long_list_renders_few_rows_and_the_keyboard_reaches_its_end() {
         RestPeer dee = peer("dee");
         for (int first : List.of(1, 601)) {

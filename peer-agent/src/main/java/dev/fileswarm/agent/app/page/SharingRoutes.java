@@ -18,6 +18,7 @@ import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +122,11 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         List<String> paths = offer.paths();
         for (String path : paths) guard.requireReadable(FolderListing.absolute(path));
         List<String> concerns = new ArrayList<>(agent.trees().offerConcerns(paths));
+        for (String path : paths) {
+            if (Files.isDirectory(Path.of(path)))
+                concerns.add(path + " is a folder. Its files would be offered one by one, under their names alone."
+                        + " A push keeps the folder and its paths.");
+        }
         if (offer.accepted() != null) concerns.removeAll(offer.accepted());
         concerns.forEach(concern -> listener.on(new AgentEvent.Warning(concern)));
         if (!concerns.isEmpty())

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.page;
 
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadsService;
@@ -42,8 +43,15 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
      * A version of an artifact: the files and folders at these paths, or all of it if there are none.
      *
      * @param tag the tag under which the page showed that version; null for none
+     * @param root the file or folder that is saved under its own name; null or empty for the artifact
      */
-    record WantedTree(String reference, @Nullable String tag, List<String> paths, String folder, boolean force) {
+    record WantedTree(
+            String reference,
+            @Nullable String tag,
+            @Nullable String root,
+            List<String> paths,
+            String folder,
+            boolean force) {
         WantedTree {
             Objects.requireNonNull(reference);
             if (tag != null) tag = new Reference.Tag(tag).name();
@@ -96,11 +104,13 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
         Reference chosen = Reference.parse(wanted.reference());
         if (wanted.tag() != null) chosen = chosen.withSelector(new Reference.Tag(wanted.tag()));
         List<String> include = wanted.paths().stream().map(TreeListing::pattern).toList();
+        String root = Objects.requireNonNullElse(wanted.root(), "");
         return begin(new FetchRequest.Tree(
                 version.body(),
                 TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false)
+                        .at(root)
                         .chosenBy(chosen, /* released= */ false),
-                target(version.name(), wanted.folder(), wanted.force()),
+                target(root.isEmpty() ? version.name() : TreePaths.name(root), wanted.folder(), wanted.force()),
                 FetchOptions.DEFAULT));
     }
 

@@ -1,15 +1,16 @@
 // A dialog for choosing a folder, or files and folders, on the agent's machine.
 
 import { Dialog } from '/kit/dialog.js';
+import { joinPath } from '/kit/folder.js';
 import { size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { Name } from '/kit/name.js';
 import { sortBy } from '/kit/order.js';
 import { html, useLayoutEffect, useMemo, useRef, useState } from '/kit/preact.js';
 import { Empty, Loading, Notice } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { post } from '/page/agent/api.js';
-import { joinPath } from '/page/agent/state.js';
-import { ActionButton, Name } from '/page/widgets.js';
+import { ActionButton } from '/page/widgets.js';
 
 /**
  * @typedef {{name: string, isFolder: boolean, size: number}} Entry

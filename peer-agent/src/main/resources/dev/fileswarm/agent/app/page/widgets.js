@@ -28,19 +28,6 @@ export function ActionButton({ action, icon, label, kind, children }) {
 }
 
 /**
- * A name in a table: an icon and one line of text, which is a link if there is a target.
- *
- * @param {{icon: string, text: string, to?: string, onClick?: () => void, children?: View}} props
- */
-export function Name({ icon, text, to, onClick, children }) {
-  const name = html`<bdi>${text}</bdi>`;
-  let label = html`<span class="truncate" title=${text}>${name}</span>`;
-  if (to) label = html`<a class="truncate" href=${to} title=${text}>${name}</a>`;
-  if (onClick) label = html`<button type="button" class="as-link truncate" title=${text} onClick=${onClick}>${name}</button>`;
-  return html`<span class="name"><${Icon} name=${icon} />${label}${children}</span>`;
-}
-
-/**
  * Stands in for data that has not arrived.
  *
  * @param {{what: string, error?: ?Error}} props

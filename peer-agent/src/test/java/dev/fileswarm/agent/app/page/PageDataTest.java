@@ -15,9 +15,11 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.people.ChatMessage;
+import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -143,6 +145,41 @@ class PageDataTest {
 
             assertThat(folder.resolve("copy/a")).hasContent("second");
             assertThat(page.get("folders").at("/0/name").asString()).isEqualTo("anna/docs:v2 (part)");
+        }
+    }
+
+    @Test
+    void a_search_says_what_an_earlier_tracker_cannot_do() throws Exception {
+        agents.tracker.features = EnumSet.complementOf(EnumSet.of(TrackerFeature.LISTINGS));
+        try (OpenPage page = open("bob")) {
+            assertThat(page.post("paths", "western").path("code").asString()).isEqualTo("tracker-too-old");
+        }
+    }
+
+    @Test
+    void a_downloaded_path_cannot_hide_in_the_download_folder_or_leave_it() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        Files.writeString(source.resolve(".profile"), "foreign");
+        agents.push(source, "docs");
+        Path into = Files.createDirectory(folder.resolve("into"));
+        try (OpenPage page = open("bob")) {
+            for (String root : List.of(".profile", "..", "a/")) {
+                Map<String, Object> wanted = Map.of(
+                        "reference",
+                        "anna/docs",
+                        "root",
+                        root,
+                        "paths",
+                        List.of(),
+                        "folder",
+                        into.toString(),
+                        "force",
+                        true);
+                assertThat(page.post("downloads/tree", wanted).has("code"))
+                        .as(root)
+                        .isTrue();
+            }
+            assertThat(into).isEmptyDirectory();
         }
     }
 

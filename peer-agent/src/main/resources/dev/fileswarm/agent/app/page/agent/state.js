@@ -1,5 +1,6 @@
 // The agent's live state, polled once a second and shared with every view.
 
+import { joinPath } from '/kit/folder.js';
 import { usePoll } from '/kit/poll.js';
 import { createContext, useContext, useRef } from '/kit/preact.js';
 import { get } from '/page/agent/api.js';
@@ -30,14 +31,6 @@ export function useAgent() {
  */
 export function pathOf(download) {
   return joinPath(download.folder, download.name);
-}
-
-/**
- * @param {string} folder
- * @param {string} name
- */
-export function joinPath(folder, name) {
-  return folder === '' || folder.endsWith('/') ? folder + name : `${folder}/${name}`;
 }
 
 /** @returns {{agent: ?AgentState, error: ?Error}} */

@@ -1,6 +1,7 @@
 // The view of one artifact: a version's files, what changed in it, and all versions.
 
 import { ago, count, moment, number, size } from '/kit/format.js';
+import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { href, navigate, useRoute } from '/kit/router.js';
@@ -17,7 +18,7 @@ import { startDownloads } from '/page/browse/start.js';
 import { Tree } from '/page/browse/tree.js';
 import { WritersDialog } from '/page/browse/writers.js';
 import { SubscribeDialog } from '/page/sharing/subscriptions.js';
-import { ActionButton, Name, Pending } from '/page/widgets.js';
+import { ActionButton, Pending } from '/page/widgets.js';
 
 /** @import { Tag, Version } from '/page/agent/types.js' */
 

@@ -1,6 +1,7 @@
-// The Browse view: every artifact, and every file that a peer online offers.
+// The Browse view: every artifact, every file that a peer online offers, and a search inside pushed folders.
 
 import { count, size } from '/kit/format.js';
+import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useMemo, useState } from '/kit/preact.js';
 import { href, navigate, setParams, useRoute } from '/kit/router.js';
@@ -13,10 +14,11 @@ import { useArtifacts, useFiles } from '/page/agent/lists.js';
 import { useAgent } from '/page/agent/state.js';
 import { Copies, FileCopies, copiesOf, useCopyCounting } from '/page/browse/copies.js';
 import { HeldContents, LocalState } from '/page/browse/local-state.js';
+import { PathResults, usePathSearch } from '/page/browse/paths.js';
 import { ShareButtons } from '/page/browse/share.js';
 import { startDownloads } from '/page/browse/start.js';
 import { DownloadFolder } from '/page/download-folder.js';
-import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
+import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
 /**
  * @import { OfferedFile, Version } from '/page/agent/types.js'
@@ -30,6 +32,13 @@ import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
  */
 
 const SEARCH_INTERVAL_MILLIS = 30_000;
+
+const KINDS = [
+  { key: '', label: 'All' },
+  { key: 'artifacts', label: 'Artifacts' },
+  { key: 'files', label: 'Files' },
+  { key: 'paths', label: 'In folders' },
+];
 
 /** @type {import('/kit/table.js').Column<Row>[]} */
 const COLUMNS = [
@@ -64,11 +73,13 @@ export function BrowseView() {
   const agent = useAgent();
   const { params } = useRoute();
   const query = params.get('q') ?? '';
-  const kind = params.get('kind') ?? '';
+  const kinds = KINDS.filter(({ key }) => query || key !== 'paths');
+  const kind = kinds.find(({ key }) => key === params.get('kind'))?.key ?? '';
   const files = useFiles();
   const artifacts = useArtifacts();
   const isTruncated = files.data?.isTruncated ?? false;
   const searched = useTrackerSearch(isTruncated ? query : '');
+  const paths = usePathSearch(query);
   const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
   useCopyCounting();
 
@@ -88,14 +99,18 @@ export function BrowseView() {
     await startDownloads(agent, chosen.map(wantedOf));
     setSelected(new Set());
   }
-  const tabs = [
-    ['', 'All'],
-    ['artifacts', 'Artifacts'],
-    ['files', 'Files'],
-  ].map(([key, label]) => ({ label, href: href(['browse'], { q: query, kind: key }), current: key === kind }));
+  const pathCount = paths.data?.items.length;
+  const tabs = kinds.map(({ key, label }) => ({
+    label,
+    href: href(['browse'], { q: query, kind: key }),
+    current: key === kind,
+    count: key === 'paths' ? pathCount : undefined,
+  }));
+  const showsPaths = query !== '' && (kind === '' || kind === 'paths');
+  const showsRows = kind !== 'paths' && !(showsPaths && pathCount && rows.length === 0);
 
   return html`
-    <${ViewHeader} title="Browse" subtitle=${files.data ? totals : undefined}><${DownloadFolder} /><//>
+    <${ViewHeader} title="Browse" subtitle=${files.data && (showsRows ? totals : 'Files inside pushed folders')}><${DownloadFolder} /><//>
     <${Tabs} label="Kinds" items=${tabs} />
     <div class="toolbar">
       <${SearchField} label="Search files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
@@ -106,7 +121,8 @@ export function BrowseView() {
     ${files.data && artifacts.error && html`<${Pending} what="artifacts" error=${artifacts.error} />`}
     ${!files.data || (all.length === 0 && !artifacts.data && !artifacts.error)
       ? html`<${Pending} what="files" error=${files.error} />`
-      : html`<${HeldContents}>
+      : showsRows &&
+        html`<${HeldContents}>
           <${Card} flush>
             <${Table}
               label="Files and artifacts"
@@ -119,13 +135,14 @@ export function BrowseView() {
               onSelect=${setSelected}
               onOpen=${(/** @type {Row} */ row) => row.version && navigate(linkTo(row.version))}
               empty=${query
-                ? html`<${Empty} icon="search" title="No matches">Try fewer words. Files are listed only while their owner is online.<//>`
+                ? html`<${Empty} icon="search" title="No artifact or offer matches">Try fewer words. Files are listed only while their owner is online.<//>`
                 : html`<${Empty} icon="folder" title="Nothing is shared yet">
                     <a href=${href(['sharing'])}>Share a file or folder</a>, or run <code>fileswarm push FOLDER</code> on another machine.
                   <//>`}
             />
           <//>
         <//>`}
+    ${showsPaths && html`<${PathResults} search=${paths} />`}
   `;
 }
 

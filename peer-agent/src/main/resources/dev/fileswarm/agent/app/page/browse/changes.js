@@ -1,13 +1,14 @@
 // The paths that differ between a version and an earlier one.
 
 import { number, size } from '/kit/format.js';
+import { Name } from '/kit/name.js';
 import { html, useMemo } from '/kit/preact.js';
 import { setParams, useRoute } from '/kit/router.js';
 import { Card } from '/kit/shell.js';
 import { Badge, Empty } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { useIndexQuery } from '/page/browse/index-query.js';
-import { Name, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /**
  * @import { Version } from '/page/agent/types.js'

@@ -1,6 +1,7 @@
 // Starts downloads, and asks before anything is replaced.
 
 import { confirmAction } from '/kit/dialog.js';
+import { joinPath, placeOf } from '/kit/folder.js';
 import { count } from '/kit/format.js';
 import { toast } from '/kit/toast.js';
 import { Refusal, post } from '/page/agent/api.js';
@@ -8,9 +9,9 @@ import { Refusal, post } from '/page/agent/api.js';
 /** @import { AgentState } from '/page/agent/state.js' */
 
 /**
- * An offered file, or an artifact's version with the paths to fetch (all of it if there are none).
+ * An offered file, or an artifact's version with the paths to fetch (all of it if there are none). A `root` is saved in the artifact's place.
  *
- * @typedef {{name: string, content: string} | {name: string, reference: string, tag?: string, paths: string[]}} Wanted
+ * @typedef {{name: string, content: string} | {name: string, reference: string, tag?: string, root?: string, paths: string[]}} Wanted
  */
 
 // Each download has its own connections and open files.
@@ -40,6 +41,19 @@ export async function startDownloads({ downloadFolder, refresh }, items) {
 }
 
 /**
+ * Saves a file or folder of a version under its own name. A hidden one, such as .bashrc, stays inside the artifact's folder.
+ *
+ * @param {AgentState} agent
+ * @param {{name: string, reference: string, tag?: string}} version
+ * @param {string} path empty for the whole version
+ */
+export function downloadPath(agent, version, path) {
+  const name = placeOf(path).file || version.name;
+  const part = name.startsWith('.') ? { name: joinPath(version.name, path), paths: [path] } : { name, root: path, paths: [] };
+  return startDownloads(agent, [{ ...version, ...part }]);
+}
+
+/**
  * @param {Wanted} item
  * @param {string} folder
  * @returns {Promise<boolean>} false if the user kept the existing file
@@ -48,7 +62,7 @@ async function start(item, folder) {
   /** @param {boolean} force */
   const begin = (force) =>
     'reference' in item
-      ? post('downloads/tree', { reference: item.reference, tag: item.tag, paths: item.paths, folder, force })
+      ? post('downloads/tree', { reference: item.reference, tag: item.tag, root: item.root, paths: item.paths, folder, force })
       : post('downloads', { content: item.content, name: item.name, folder, force });
   try {
     await begin(false);

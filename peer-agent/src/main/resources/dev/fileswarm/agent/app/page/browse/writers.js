@@ -1,11 +1,12 @@
 // The dialog in which an owner chooses who else may push to an artifact.
 
 import { Dialog } from '/kit/dialog.js';
+import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
 import { post } from '/page/agent/api.js';
-import { ActionButton, Name, Pending } from '/page/widgets.js';
+import { ActionButton, Pending } from '/page/widgets.js';
 
 const INTERVAL_MILLIS = 10_000;
 

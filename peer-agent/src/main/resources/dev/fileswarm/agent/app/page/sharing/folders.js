@@ -2,6 +2,7 @@
 
 import { count } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useEffect, useMemo, useRef, useState } from '/kit/preact.js';
 import { href } from '/kit/router.js';
@@ -13,7 +14,7 @@ import { useAgent } from '/page/agent/state.js';
 import { ShareButtons } from '/page/browse/share.js';
 import { isRoot } from '/page/sharing/publish.js';
 import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
-import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
+import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
 /** @import { Served, ServedFolder, WorkingCopy } from '/page/agent/types.js' */
 
@@ -23,7 +24,7 @@ const INTERVAL_MILLIS = 10_000;
 export function Folders({ copies, query, reload, stopSharing }) {
   const self = useAgent().status.name.toLowerCase();
   const { folders, error, refresh } = useFolders(copies);
-  const [dialog, setDialog] = useState(/** @type {?{type: typeof UpdateDialog, copy: ?WorkingCopy}} */ (null));
+  const [dialog, setDialog] = useState(/** @type {?{type: typeof PushAgainDialog, copy: ?WorkingCopy}} */ (null));
   if (!folders) return html`<${Pending} what="the folders" error=${error} />`;
 
   function close() {
@@ -40,7 +41,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
     const { name, artifact, workingCopy: copy, writers } = folder;
     const mayPush = writers?.some((writer) => writer.toLowerCase() === self) ?? true;
     const isOwn = (/** @type {Served} */ item) => folder.copies.some(({ reference, path }) => reference === item.name && path === item.path);
-    /** @type {(label: string, icon: string, type: typeof UpdateDialog) => unknown} */
+    /** @type {(label: string, icon: string, type: typeof PushAgainDialog) => unknown} */
     const button = (label, icon, type) =>
       html`<button type="button" class=${isNarrow ? 'quiet small' : 'small'} aria-label=${`${label} ${name}`} title=${label} onClick=${() => setDialog({ type, copy })}>
         ${isNarrow ? html`<${Icon} name=${icon} />` : label}
@@ -63,7 +64,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
         empty=${html`<${Empty} icon="search" title="No matching folders">Try fewer words.<//>`}
       />
     <//>
-    ${dialog && html`<${dialog.type} copy=${dialog.copy} onClose=${close} />`}
+    ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${() => setDialog({ ...dialog, type: UpdateDialog })} onClose=${close} />`}
   `;
 }
 

@@ -3,14 +3,21 @@
 import { Command } from '/kit/copy.js';
 import { Dialog } from '/kit/dialog.js';
 import { count, size } from '/kit/format.js';
+import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
-import { post } from '/page/agent/api.js';
+import { get, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Picker } from '/page/picker.js';
 import { TaskDialog } from '/page/sharing/task.js';
+import { ActionButton } from '/page/widgets.js';
 
-/** @import { PushOptions, Version, WorkingCopy } from '/page/agent/types.js' */
+/** @import { PushOptions, ServedFolder, Version, WorkingCopy } from '/page/agent/types.js' */
+
+/**
+ * @typedef {{onUpdate: (copy: WorkingCopy) => void, onClose: () => void}} Props `onUpdate` replaces the dialog with that of an update
+ * @typedef {{path: string, own?: WorkingCopy}} Source
+ */
 
 /** @type {PushOptions} */
 const DEFAULT_OPTIONS = { exclude: [], links: 'INSIDE_ONLY', snapshot: false };
@@ -22,12 +29,15 @@ const DEFAULT_OPTIONS = { exclude: [], links: 'INSIDE_ONLY', snapshot: false };
  */
 const RISKY_EDITS = { SMALL_FILES: 'a file of 1 MiB or more', NONE: 'the folder' };
 
-/** @param {{onClose: () => void}} props */
-export function OfferDialog({ onClose }) {
+/** @param {Props} props */
+export function OfferDialog({ onUpdate, onClose }) {
   const { downloadFolder } = useAgent();
   const [paths, setPaths] = useState(/** @type {?string[]} */ (null));
-  if (paths) return html`<${TaskDialog} title="Offer files" route="offers" anyway="Offer anyway" request=${{ paths }} outcome=${offerOutcome} onClose=${onClose} />`;
-  return html`<${Picker} title="Offer files" start=${downloadFolder} action="Offer" withFiles onChoose=${setPaths} onClose=${onClose} />`;
+  const [source, setSource] = useState(/** @type {?Source} */ (null));
+  if (source) return html`<${PushForm} source=${source} onUpdate=${onUpdate} onClose=${onClose} />`;
+  if (!paths) return html`<${Picker} title="Offer files" start=${downloadFolder} action="Offer" withFiles onChoose=${setPaths} onClose=${onClose} />`;
+  const instead = paths.length === 1 && html`<${ActionButton} action=${() => sourceAt(paths[0]).then(setSource)}>Push instead<//>`;
+  return html`<${TaskDialog} title="Offer files" route="offers" anyway="Offer anyway" instead=${instead} request=${{ paths }} outcome=${offerOutcome} onClose=${onClose} />`;
 }
 
 /** @param {{offered: number, alreadyOffered: number, refused: number}} report */
@@ -38,12 +48,29 @@ function offerOutcome({ offered, alreadyOffered, refused }) {
   <//>`;
 }
 
-/** @param {{onClose: () => void}} props */
-export function PushDialog({ onClose }) {
+/** @param {Props} props */
+export function PushDialog({ onUpdate, onClose }) {
   const { downloadFolder } = useAgent();
-  const [request, setRequest] = useState({ path: '', name: '', message: '', readers: '' });
-  const [own, setOwn] = useState(/** @type {?WorkingCopy} */ (null));
-  const [options, setOptions] = useState(DEFAULT_OPTIONS);
+  const [source, setSource] = useState(/** @type {?Source} */ (null));
+  if (source) return html`<${PushForm} source=${source} onUpdate=${onUpdate} onClose=${onClose} />`;
+  const choose = (/** @type {string[]} */ [path]) => sourceAt(path).then(setSource);
+  return html`<${Picker} title="Push a folder" start=${downloadFolder} action="Choose" onChoose=${choose} onClose=${onClose} />`;
+}
+
+/**
+ * @param {string} path
+ * @returns {Promise<Source>}
+ */
+async function sourceAt(path) {
+  /** @type {WorkingCopy[]} */
+  const copies = (await post('folders/at', path)).filter(isRoot);
+  return { path, own: copies.find((candidate) => candidate.isPrivate) ?? copies.at(0) };
+}
+
+/** @param {Props & {source: Source}} props */
+function PushForm({ source: { path, own }, onUpdate, onClose }) {
+  const [request, setRequest] = useState({ path, name: own ? targetOf(own) : suggestName(path), message: '', readers: '' });
+  const [options, setOptions] = useState(own?.lastPush ?? DEFAULT_OPTIONS);
   const [isStarted, setStarted] = useState(false);
   const [nameProblem, setNameProblem] = useState('');
 
@@ -53,23 +80,11 @@ export function PushDialog({ onClose }) {
     setStarted(false);
   }
 
-  /** @param {string[]} paths */
-  async function choose([path]) {
-    /** @type {WorkingCopy[]} */
-    const copies = (await post('folders/at', path)).filter(isRoot);
-    const copy = copies.find((candidate) => candidate.isPrivate) ?? copies.at(0);
-    setOwn(copy ?? null);
-    setOptions(copy?.lastPush ?? DEFAULT_OPTIONS);
-    setRequest({ ...request, path, name: copy ? targetOf(copy) : suggestName(path) });
-  }
-
   if (isStarted) {
     const readers = request.readers.trim() ? request.readers.trim().split(/[\s,]+/) : null;
     const push = { ...request, readers, options: { ...options, exclude: options.exclude.filter(Boolean) } };
-    return html`<${PushTask} title="Push a folder" request=${push} onBadName=${askAgain} onClose=${onClose} />`;
-  }
-  if (!request.path) {
-    return html`<${Picker} title="Push a folder" start=${downloadFolder} action="Choose" onChoose=${choose} onClose=${onClose} />`;
+    const instead = own && html`<${UpdateButton} copy=${own} onUpdate=${onUpdate} />`;
+    return html`<${PushTask} title="Push a folder" request=${push} instead=${instead} onBadName=${askAgain} onClose=${onClose} />`;
   }
   const edit = (/** @type {any} */ { target }) => setRequest({ ...request, [target.name]: target.value });
   const editExclude = (/** @type {any} */ { target }) => setOptions({ ...options, exclude: target.value.split('\n') });
@@ -90,6 +105,18 @@ export function PushDialog({ onClose }) {
 export function PushTask(props) {
   const outcome = (/** @type {any} */ report) => pushOutcome(report, props.request.options ?? DEFAULT_OPTIONS);
   return html`<${TaskDialog} ...${props} route="pushes" anyway="Push anyway" outcome=${outcome} />`;
+}
+
+/**
+ * Appears if the folder's tag has a newer version. It asks anew, since that version may be only seconds old.
+ *
+ * @param {{copy: WorkingCopy, onUpdate: Props['onUpdate']}} props
+ */
+export function UpdateButton({ copy, onUpdate }) {
+  /** @type {ServedFolder[] | undefined} */
+  const folders = usePoll((signal) => get('folders', signal), Infinity).data;
+  const isBehind = folders?.some(({ workingCopy, artifact, hasNewer }) => hasNewer && workingCopy?.path === copy.path && artifact === copy.artifact);
+  return isBehind && html`<button type="button" onClick=${() => onUpdate(copy)}>Update</button>`;
 }
 
 /**

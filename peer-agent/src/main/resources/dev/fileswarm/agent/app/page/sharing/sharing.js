@@ -3,6 +3,7 @@
 import { confirmAction } from '/kit/dialog.js';
 import { count, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { Name } from '/kit/name.js';
 import { html, useMemo, useState } from '/kit/preact.js';
 import { href, setParams, useRoute } from '/kit/router.js';
 import { SearchField } from '/kit/search.js';
@@ -17,9 +18,10 @@ import { ShareButtons } from '/page/browse/share.js';
 import { Folders } from '/page/sharing/folders.js';
 import { OfferDialog, PushDialog } from '/page/sharing/publish.js';
 import { Subscriptions } from '/page/sharing/subscriptions.js';
-import { ActionButton, Name, Pending, matcher } from '/page/widgets.js';
+import { UpdateDialog } from '/page/sharing/turns.js';
+import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
-/** @import { Served } from '/page/agent/types.js' */
+/** @import { Served, WorkingCopy } from '/page/agent/types.js' */
 
 const MAX_NAMED = 5;
 
@@ -32,7 +34,7 @@ const ORIGINS = {
 /** @param {{tab?: string}} props */
 export function SharingView({ tab }) {
   const { data, error, reload } = useServed();
-  const [dialog, setDialog] = useState('');
+  const [dialog, setDialog] = useState(/** @type {?{type: Function, copy?: WorkingCopy}} */ (null));
   const totals = useMemo(() => data && totalsOf(data), [data]);
   const showsSubscriptions = tab === 'subscriptions';
   const tabs = [
@@ -40,18 +42,19 @@ export function SharingView({ tab }) {
     { label: 'Subscriptions', href: href(['sharing', 'subscriptions']), current: showsSubscriptions },
   ];
   function close() {
-    setDialog('');
+    setDialog(null);
     reload();
   }
+  const update = (/** @type {WorkingCopy} */ copy) => setDialog({ type: UpdateDialog, copy });
   const shared = data ? html`<${Shared} items=${data} reload=${reload} />` : html`<${Pending} what="the shared files" error=${error} />`;
   return html`
     <${ViewHeader} title="Sharing" subtitle=${totals}>
-      <button type="button" onClick=${() => setDialog('offer')}><${Icon} name="file" />Offer files</button>
-      <button type="button" class="primary" onClick=${() => setDialog('push')}><${Icon} name="package" />Push a folder</button>
+      <button type="button" onClick=${() => setDialog({ type: OfferDialog })}><${Icon} name="file" />Offer files</button>
+      <button type="button" class="primary" onClick=${() => setDialog({ type: PushDialog })}><${Icon} name="package" />Push a folder</button>
     <//>
     <${Tabs} label="Sharing" items=${tabs} />
     ${showsSubscriptions ? html`<${Subscriptions} />` : shared}
-    ${dialog === 'offer' && html`<${OfferDialog} onClose=${close} />`} ${dialog === 'push' && html`<${PushDialog} onClose=${close} />`}
+    ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${update} onClose=${close} />`}
   `;
 }
 

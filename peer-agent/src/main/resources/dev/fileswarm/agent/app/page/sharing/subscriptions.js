@@ -1,8 +1,10 @@
 // This machine's subscriptions. Hooks are set on the machine only, so a subscription that has one is read-only here.
 
 import { Dialog, confirmAction } from '/kit/dialog.js';
+import { joinPath } from '/kit/folder.js';
 import { percent } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { href, navigate } from '/kit/router.js';
@@ -10,8 +12,8 @@ import { Card } from '/kit/shell.js';
 import { Badge, Empty, Notice } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { get, post, sentence } from '/page/agent/api.js';
-import { joinPath, useAgent } from '/page/agent/state.js';
-import { ActionButton, Name, Pending } from '/page/widgets.js';
+import { useAgent } from '/page/agent/state.js';
+import { ActionButton, Pending } from '/page/widgets.js';
 
 /**
  * @typedef {object} Followed

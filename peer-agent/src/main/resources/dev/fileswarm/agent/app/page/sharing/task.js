@@ -21,11 +21,12 @@ const MAX_WARNINGS = 20;
  * @param {Record<string, unknown> & {accepted?: string[]}} props.request
  * @param {(result: any) => View} props.outcome
  * @param {string} [props.anyway] the label of the button that accepts concerns
+ * @param {View} [props.instead] a button for a better way than accepting them
  * @param {(result: any) => Step} [props.next] the step that follows a preview
  * @param {(reason: string) => void} [props.onBadName] called instead of showing that failure; must unmount the dialog
  * @param {() => void} props.onClose
  */
-export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', next, onBadName, onClose }) {
+export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', instead, next, onBadName, onClose }) {
   const [progress, setProgress] = useState({ type: '', file: '', bytes: 0, totalBytes: 0 });
   const [accepted, setAccepted] = useState(request.accepted);
   const [step, setStep] = useState(/** @type {?Step} */ (null));
@@ -79,6 +80,7 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
   const isDone = ending && !step;
   const actions = html`
     <button type="button" class=${isDone ? 'primary' : ''} onClick=${onClose}>${isDone ? 'Done' : 'Cancel'}</button>
+    ${step?.danger && instead}
     ${step && html`<button class=${step.danger ? 'primary danger' : 'primary'}>${step.label}</button>`}
   `;
   const verb = progress.type === 'progress' ? 'Downloading' : 'Hashing';

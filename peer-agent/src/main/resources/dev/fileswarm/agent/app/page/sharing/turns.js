@@ -3,7 +3,7 @@
 import { count, number } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
-import { PushTask, describeOptions, targetOf } from '/page/sharing/publish.js';
+import { PushTask, UpdateButton, describeOptions, targetOf } from '/page/sharing/publish.js';
 import { TaskDialog, Warnings } from '/page/sharing/task.js';
 
 /** @import { Version, WorkingCopy } from '/page/agent/types.js' */
@@ -16,12 +16,12 @@ import { TaskDialog, Warnings } from '/page/sharing/task.js';
 
 const KINDS = /** @type {const} */ (['added', 'changed', 'removed']);
 
-/** @param {{copy: WorkingCopy, onClose: () => void}} props */
-export function PushAgainDialog({ copy, onClose }) {
+/** @param {{copy: WorkingCopy, onUpdate: (copy: WorkingCopy) => void, onClose: () => void}} props */
+export function PushAgainDialog({ copy, onUpdate, onClose }) {
   const [consent, setConsent] = useState(/** @type {?{message: string, accepted: string[]}} */ (null));
   const request = { path: copy.path, name: targetOf(copy), message: '', options: copy.lastPush };
-  const title = `Push ${request.name} again`;
-  if (consent) return html`<${PushTask} title=${title} request=${{ ...request, ...consent }} onClose=${onClose} />`;
+  const task = { title: `Push ${request.name} again`, instead: html`<${UpdateButton} copy=${copy} onUpdate=${onUpdate} />`, onClose };
+  if (consent) return html`<${PushTask} ...${task} request=${{ ...request, ...consent }} />`;
 
   /** @param {PushPreview} preview */
   const outcome = ({ changes, concerns, warnings }) => html`
@@ -36,7 +36,7 @@ export function PushAgainDialog({ copy, onClose }) {
     danger: concerns.length > 0,
     run: (/** @type {FormData} */ fields) => setConsent({ message: String(fields.get('message')), accepted: concerns }),
   });
-  return html`<${TaskDialog} title=${title} route="pushes/preview" request=${request} outcome=${outcome} next=${next} onClose=${onClose} />`;
+  return html`<${TaskDialog} ...${task} route="pushes/preview" request=${request} outcome=${outcome} next=${next} />`;
 }
 
 /** @param {{copy: WorkingCopy, onClose: () => void}} props */

@@ -1,6 +1,7 @@
 // The view of one download: progress, bottlenecks, speed, piece map and peers.
 
 import { duration, percent, rate, size } from '/kit/format.js';
+import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
 import { href, navigate, useRoute } from '/kit/router.js';
@@ -14,7 +15,7 @@ import { Controls } from '/page/transfers/controls.js';
 import { SpeedGraph } from '/page/transfers/graph.js';
 import { PieceMap } from '/page/transfers/pieces.js';
 import { StateBadge, fractionOf, sizeOf, stateOf, titleOf, transportName } from '/page/transfers/state.js';
-import { Name, Pending } from '/page/widgets.js';
+import { Pending } from '/page/widgets.js';
 
 /**
  * @import { Sample } from '/page/agent/state.js'

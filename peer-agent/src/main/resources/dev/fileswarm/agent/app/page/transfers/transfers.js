@@ -1,6 +1,7 @@
 // The Transfers view: the agent's traffic, and the lists of downloads and uploads.
 
 import { duration, percent, rate, size } from '/kit/format.js';
+import { Name } from '/kit/name.js';
 import { html, useState } from '/kit/preact.js';
 import { href, navigate } from '/kit/router.js';
 import { Card, Tabs, ViewHeader } from '/kit/shell.js';
@@ -11,7 +12,7 @@ import { Controls, control } from '/page/transfers/controls.js';
 import { SpeedGraph } from '/page/transfers/graph.js';
 import { StateBadge, fractionOf, linkTo, sizeOf, stateOf, titleOf } from '/page/transfers/state.js';
 import { Uploads } from '/page/transfers/uploads.js';
-import { ActionButton, Name } from '/page/widgets.js';
+import { ActionButton } from '/page/widgets.js';
 
 /** @import { Download } from '/page/agent/types.js' */
 

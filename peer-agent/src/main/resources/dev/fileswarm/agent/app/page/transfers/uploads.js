@@ -1,6 +1,7 @@
 // The uploads that are running, and those that ended recently.
 
 import { ago, rate, size } from '/kit/format.js';
+import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
 import { href } from '/kit/router.js';
@@ -10,7 +11,6 @@ import { Table } from '/kit/table.js';
 import { get } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { transportName } from '/page/transfers/state.js';
-import { Name } from '/page/widgets.js';
 
 /**
  * @import { Activity, Upload } from '/page/agent/types.js'

@@ -1,0 +1,91 @@
+// One level of a pushed folder, and the path that leads to it.
+
+import { number, printable, size } from './format.js';
+import { Name } from './name.js';
+import { html } from './preact.js';
+import { navigate, useRoute } from './router.js';
+import { Empty } from './status.js';
+import { Table } from './table.js';
+
+/** @import { View } from './preact.js' */
+
+/** @typedef {{name: string, kind: 'folder' | 'file' | 'link', size: number, files: number}} Child */
+
+/**
+ * @param {string} folder
+ * @param {string} name
+ */
+export function joinPath(folder, name) {
+  return folder === '' || folder.endsWith('/') ? folder + name : `${folder}/${name}`;
+}
+
+/**
+ * @param {string} path
+ * @returns {{path: string, file: string}} its folder and its name, as the parameters of a route that shows it
+ */
+export function placeOf(path) {
+  const slash = path.lastIndexOf('/');
+  return { path: path.slice(0, Math.max(0, slash)), file: path.slice(slash + 1) };
+}
+
+/** @param {{top: string, folder: string, linkTo: (path: string) => string}} props */
+export function FolderPath({ top, folder, linkTo }) {
+  const names = folder ? folder.split('/') : [];
+  return html`<nav class="tree-path" aria-label="Folder">
+    ${[top, ...names].map(printable).map((name, depth) =>
+      depth === names.length
+        ? html`<bdi aria-current="location">${name}</bdi>`
+        : html`<a href=${linkTo(names.slice(0, depth).join('/'))}><bdi>${name}</bdi></a><span aria-hidden="true">/</span>`,
+    )}
+  </nav>`;
+}
+
+/**
+ * Marks the entry that the route names as its `file`. Further properties go to the table.
+ *
+ * @param {{rows: Child[], folder: string, linkTo: (path: string) => string, actions: (child: Child) => View}} props
+ */
+export function FolderTable({ folder, linkTo, actions, ...table }) {
+  const current = useRoute().params.get('file');
+  const linkToChild = (/** @type {string} */ name) => linkTo(joinPath(folder, name));
+  return html`<${Table}
+    ...${table}
+    label="Files of this version"
+    rowKey=${nameOf}
+    columns=${[...columnsFor(linkToChild), { key: 'actions', label: 'Actions', width: '3rem', actions: true, render: actions }]}
+    defaultSort=${{ key: 'name' }}
+    current=${current}
+    onOpen=${(/** @type {Child} */ child) => child.kind === 'folder' && navigate(linkToChild(child.name))}
+    empty=${html`<${Empty} icon="folder" title="Nothing in this folder">${folder && html`<a href=${linkTo('')}>Go to the top folder</a>.`}<//>`}
+  />`;
+}
+
+/**
+ * @param {(name: string) => string} linkTo
+ * @returns {import('./table.js').Column<Child>[]}
+ */
+function columnsFor(linkTo) {
+  return [
+    {
+      key: 'name',
+      label: 'Name',
+      sort: ({ kind, name }) => `${kind === 'folder' ? 'a' : 'b'} ${name}`,
+      render: ({ kind, name }) => html`<${Name} icon=${kind} text=${name} to=${kind === 'folder' ? linkTo(name) : undefined} />`,
+    },
+    {
+      key: 'files',
+      label: 'Files',
+      width: '6rem',
+      align: 'end',
+      from: 640,
+      sort: (child) => child.files,
+      render: (child) => (child.kind === 'folder' ? number(child.files) : ''),
+    },
+    { key: 'size', label: 'Size', width: '7rem', align: 'end', sort: (child) => child.size, render: (child) => size(child.size) },
+  ];
+}
+
+/** @param {Child} child */
+function nameOf(child) {
+  return child.name;
+}
