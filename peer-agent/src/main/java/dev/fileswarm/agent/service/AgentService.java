@@ -4,6 +4,7 @@ import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.SeedListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
@@ -24,6 +25,9 @@ public interface AgentService {
     /** Hashes files where needed, offers them, and serves them from now on. Folders stand for the files below them. */
     OfferReport offer(OfferRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
+
+    /** Offers the files of a folder, and those that come to it, until the caller is interrupted or the agent stops. */
+    void seed(String folder, SeedListener listener) throws AgentException, IOException, InterruptedException;
 
     /** Ends offers; files are named as they are offered, by path, or by content id. */
     List<Share> withdraw(List<String> files) throws AgentException, IOException;

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.artifact.TagChange;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.artifact.WriterChange;
 import dev.fileswarm.agent.service.download.FetchEstimate;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -31,6 +32,13 @@ public interface TreesService {
     /** Scans the path, publishes it unless it is unchanged, and serves it from now on. */
     PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
+
+    /** Pushes, and pushes again whenever the path has changed, until it is withdrawn. Keeps the {@code keep} newest versions. */
+    PushReport watch(PushRequest request, int keep, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
+    /** Returns the watched folders, by path. */
+    List<WatchStatus> watches() throws AgentException, IOException;
 
     /** Scans the path as {@link #push} does, and publishes nothing. With {@code addsReaders}, assumes that the artifact will be private. */
     PushPreview previewPush(PushRequest request, boolean addsReaders, AgentListener listener)

@@ -40,6 +40,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.SeedListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
@@ -67,6 +68,8 @@ import dev.fileswarm.agent.sharing.tree.share.ListingSender;
 import dev.fileswarm.agent.sharing.tree.share.PushRecovery;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
+import dev.fileswarm.agent.sharing.tree.watch.WatchTiming;
+import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.tracker.SignOn;
@@ -264,6 +267,7 @@ public final class Agent implements AgentService, AutoCloseable {
     public void goOn() {
         jobs.becomeLongLived();
         services.subscriptions().start();
+        watches().start(WatchTiming.STANDARD);
         advertising.advertise();
         serveLeft();
     }
@@ -326,8 +330,20 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     @Override
+    public void seed(String folder, SeedListener told) throws AgentException, IOException, InterruptedException {
+        OfferReport report =
+                offer(new OfferRequest(List.of(folder), null, null, /* sha1= */ false, /* watch= */ true), told::on);
+        try {
+            told.started(report);
+            awaitStop();
+        } finally {
+            held.shares().unwatch(Path.of(folder));
+        }
+    }
+
+    @Override
     public List<Share> withdraw(List<String> files) throws AgentException {
-        return held.withdraw(files);
+        return held.withdraw(files, watches());
     }
 
     @Override
@@ -438,6 +454,10 @@ public final class Agent implements AgentService, AutoCloseable {
     /** See {@link ListingSender#finish}. */
     public List<String> finishListings() throws InterruptedException {
         return listings.finish();
+    }
+
+    Watches watches() {
+        return services.trees().watched();
     }
 
     WriterCleanup writerCleanup() {

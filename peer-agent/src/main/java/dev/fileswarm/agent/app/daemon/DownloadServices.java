@@ -31,9 +31,12 @@ import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.sharing.tree.share.PatchBases;
 import dev.fileswarm.agent.sharing.tree.share.PushQuotas;
+import dev.fileswarm.agent.sharing.tree.share.PushRecovery;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
 import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
+import dev.fileswarm.agent.sharing.tree.watch.WatchParts;
+import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.agent.swarm.download.engine.PoolDialer;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.event.FeedEvent;
@@ -80,15 +83,22 @@ record DownloadServices(
         HeldTrees held = new HeldTrees(storage.library(), storage.trees());
         TreeSeeder seeder = new TreeSeeder(storage.trees());
         Artifacts artifacts = network.artifacts();
+        TreePublisher publisher = new TreePublisher(
+                storage.trees(),
+                artifacts,
+                new ShrinkGuard(network.tracker().artifacts(), settings.name()),
+                new PatchBases(artifacts, held, indexes::fetchIfAvailable),
+                new PushQuotas(network.tracker(), network.announcer(), storage.trees()));
+        TreeRemover remover = new TreeRemover(storage.trees(), artifacts.removals(), network.pool()::uploads);
+        PushRecovery recovery =
+                new PushRecovery(storage.trees(), network.tracker().artifacts());
+        Watches watches = opened.add(new Watches(
+                new WatchParts(storage.trees(), publisher, remover, recovery, log), settings.file(HomeFile.STORE)));
         Trees trees = new Trees(
                 storage.trees(),
-                new TreePublisher(
-                        storage.trees(),
-                        artifacts,
-                        new ShrinkGuard(network.tracker().artifacts(), settings.name()),
-                        new PatchBases(artifacts, held, indexes::fetchIfAvailable),
-                        new PushQuotas(network.tracker(), network.announcer(), storage.trees())),
-                new TreeRemover(storage.trees(), artifacts.removals(), network.pool()::uploads),
+                publisher,
+                remover,
+                watches,
                 artifacts,
                 indexes,
                 new TreeEstimates(indexes, held),

@@ -8,12 +8,14 @@ import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.offer.Shares;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
+import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** The library, and the owners of the holds that outlast a restart: files and trees. */
@@ -37,15 +39,20 @@ record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shar
     }
 
     /** A name or id that means both an offer and a tree means the offer; a path means everything below it. */
-    List<Share> withdraw(List<String> words) throws AgentException {
+    List<Share> withdraw(List<String> words, Watches watches) throws AgentException {
+        Predicate<String> isTree = word -> watches.has(word) || trees.named().has(word);
         List<String> ofOffers = words.stream()
-                .filter(word -> !trees.named().has(word) || shares.has(word))
+                .filter(word -> !isTree.test(word) || shares.has(word))
                 .toList();
         List<String> ofTrees = words.stream()
-                .filter(word -> word.startsWith("/") || (trees.named().has(word) && !shares.has(word)))
+                .filter(word -> word.startsWith("/") || (isTree.test(word) && !shares.has(word)))
                 .toList();
         List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers));
-        withdrawn.addAll(trees.named().withdraw(ofTrees));
+        List<Share> unwatched = watches.withdraw(ofTrees);
+        withdrawn.addAll(unwatched);
+        trees.named().withdraw(ofTrees).stream()
+                .filter(share -> !unwatched.contains(share))
+                .forEach(withdrawn::add);
         if (withdrawn.isEmpty()) trees.named().requireNoSnapshot(ofTrees);
         return withdrawn;
     }

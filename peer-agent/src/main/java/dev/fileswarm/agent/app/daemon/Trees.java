@@ -16,6 +16,7 @@ import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.artifact.TagChange;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.artifact.WriterChange;
 import dev.fileswarm.agent.service.download.FetchEstimate;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -36,6 +37,7 @@ import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
+import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -53,6 +55,7 @@ record Trees(
         SharedTrees shared,
         TreePublisher publisher,
         TreeRemover remover,
+        Watches watched,
         Artifacts artifacts,
         TreeIndexes indexes,
         TreeEstimates estimates,
@@ -62,7 +65,22 @@ record Trees(
     @Override
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        PushReport report = DiskProblems.explaining(() -> publisher.push(request, listener));
+        return withNotes(DiskProblems.explaining(() -> watched.push(request, listener)), request, listener);
+    }
+
+    @Override
+    public PushReport watch(PushRequest request, int keep, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return withNotes(DiskProblems.explaining(() -> watched.watch(request, keep, listener)), request, listener);
+    }
+
+    @Override
+    public List<WatchStatus> watches() {
+        return watched.list();
+    }
+
+    private PushReport withNotes(PushReport report, PushRequest request, AgentListener listener)
+            throws InterruptedException {
         duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
         connectivity
                 .checkSubscribers(
@@ -158,7 +176,7 @@ record Trees(
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> {
             if (!allowEmpty) artifacts.moves().requireNotEmptying(parse(reference), parseTag(tag));
-            return artifacts.moves().tag(parse(reference), parseTag(tag));
+            return checkingWatches(artifacts.moves().tag(parse(reference), parseTag(tag)));
         });
     }
 
@@ -185,9 +203,9 @@ record Trees(
     @Override
     public TagChange rollBack(RolloutRequest request, boolean further)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts
+        return checkingWatches(DiskProblems.explaining(() -> artifacts
                 .moves()
-                .rollBack(parse(request.reference()), parseTag(request.tag()), request.strategy(), further));
+                .rollBack(parse(request.reference()), parseTag(request.tag()), request.strategy(), further)));
     }
 
     @Override
@@ -238,7 +256,9 @@ record Trees(
 
     @Override
     public String remove(String reference, boolean untag) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> remover.remove(parse(reference), untag));
+        String removed = DiskProblems.explaining(() -> remover.remove(parse(reference), untag));
+        watched.withdraw(List.of(removed));
+        return removed;
     }
 
     @Override
@@ -252,6 +272,11 @@ record Trees(
     public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> estimates.estimate(request, listener));
+    }
+
+    private TagChange checkingWatches(TagChange change) {
+        watched.checkTags();
+        return change;
     }
 
     private static PeerName parsePeer(String peer) throws AgentException {

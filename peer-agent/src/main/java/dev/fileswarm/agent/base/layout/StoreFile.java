@@ -9,6 +9,7 @@ public enum StoreFile {
     /** Earlier releases would serve these copies to every machine, and do not look here. */
     PRIVATE_TREES("private-trees"),
     WORKING_COPIES("working-copies"),
+    WATCHES("watches"),
     WITHDRAWN("withdrawn"),
     INDEXES("indexes"),
     STREAMS("streams"),

@@ -52,8 +52,15 @@ public final class PushWarnings {
             warnings.add("these paths were added or changed during the push, too late for this version: "
                     + scan.lateChanges().names() + "; push again when the program that writes them has finished");
         }
-        scan.collisions().stream().limit(MAX_COLLISIONS).map(PushWarnings::of).forEach(warnings::add);
+        warnings.addAll(ofCollisions(scan));
         return warnings;
+    }
+
+    public static List<String> ofCollisions(ScanSummary scan) {
+        return scan.collisions().stream()
+                .limit(MAX_COLLISIONS)
+                .map(PushWarnings::of)
+                .toList();
     }
 
     public static Optional<String> ofIncomplete(PathSample files) {

@@ -42,7 +42,9 @@ public final class TreeProblems {
             case NOT_SHAREABLE -> ErrorCode.FILE_REFUSED;
             case OVER_LIMIT -> ErrorCode.TREE_TOO_LARGE;
         };
-        return code.exception(failure.getMessage(), failure.advice());
+        AgentException error = code.exception(failure.getMessage(), failure.advice());
+        error.initCause(failure);
+        return error;
     }
 
     /** Refuses the version with this reference because of its index. */

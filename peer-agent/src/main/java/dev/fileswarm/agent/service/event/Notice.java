@@ -56,8 +56,8 @@ public sealed interface Notice {
                     TrackerGone _,
                     TrackerBack _,
                     TrackerRefused _,
-                    AgentStopped _,
-                    Note _ -> false;
+                    AgentStopped _ -> false;
+            case Note note -> note.needsAttention();
         };
     }
 
@@ -136,10 +136,19 @@ public sealed interface Notice {
     /** Somebody wants the agent to end. Where it ends otherwise, those who follow it are not told. */
     record AgentStopped() implements Notice {}
 
-    /** Anything else worth a line. */
-    record Note(String text, @NotPrinted List<Advice.Command> commands) implements Notice {
+    /** Anything else worth a line. The inbox keeps and shows one that needs attention. */
+    record Note(
+            String text,
+            @NotPrinted List<Advice.Command> commands,
+            @NotPrinted Boolean needsAttention) implements Notice {
+
         public Note {
+            if (needsAttention == null) needsAttention = false;
             if (commands == null) commands = EarlierWording.commandsIn(text);
+        }
+
+        public Note(String text, List<Advice.Command> commands) {
+            this(text, commands, false);
         }
 
         public Note(String text) {

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
@@ -49,7 +50,7 @@ public final class Shares implements AutoCloseable {
     private final OfferSync offers;
     private final Standing standing;
     private final AgentLog people;
-    private final List<SharedFolder> watched = new CopyOnWriteArrayList<>();
+    private final List<Map.Entry<Path, SharedFolder>> watched = new CopyOnWriteArrayList<>();
 
     public Shares(SharedFiles sharedFiles, OfferSync offers, Standing standing, AgentLog people) {
         this.sharedFiles = sharedFiles;
@@ -188,7 +189,7 @@ public final class Shares implements AutoCloseable {
     /** Offers what comes into the folder from now on, and withdraws what goes. */
     private void watch(Path folder) throws AgentException {
         try {
-            watched.add(SharedFolder.open(sharedFiles, folder, QUIET, new SharedFolder.Listener() {
+            watched.add(Map.entry(folder, SharedFolder.open(sharedFiles, folder, QUIET, new SharedFolder.Listener() {
                 @Override
                 public void shared(SharedEntry entry) {
                     offerQuietly(entry);
@@ -207,7 +208,7 @@ public final class Shares implements AutoCloseable {
                             reason,
                             interval.toSeconds());
                 }
-            }));
+            })));
         } catch (IOException e) {
             throw ErrorCode.FOLDER_NOT_WATCHED.exception(
                     "cannot watch " + folder + ": " + e.getMessage(), "check that it exists and is readable");
@@ -223,14 +224,25 @@ public final class Shares implements AutoCloseable {
         }
     }
 
+    /** Ends the last watch of a folder. Its files stay offered. */
+    public synchronized void unwatch(Path folder) {
+        watched.reversed().stream()
+                .filter(watch -> watch.getKey().equals(folder))
+                .findFirst()
+                .ifPresent(this::end);
+    }
+
     @Override
-    public void close() {
-        for (SharedFolder folder : watched) {
-            try {
-                folder.close();
-            } catch (IOException e) {
-                log.info("a watch did not end cleanly: {}", e.getMessage());
-            }
+    public synchronized void close() {
+        watched.forEach(this::end);
+    }
+
+    private void end(Map.Entry<Path, SharedFolder> watch) {
+        watched.remove(watch);
+        try {
+            watch.getValue().close();
+        } catch (IOException e) {
+            log.info("a watch did not end cleanly: {}", e.getMessage());
         }
     }
 }

@@ -59,6 +59,11 @@ public final class AgentLog implements PoolListener {
         tell(new Notice.Note(line.text(), line.commands()));
     }
 
+    /** Says something that the inbox keeps until it is read. */
+    public void alert(Advice line) {
+        tell(new Notice.Note(line.text(), line.commands(), true));
+    }
+
     public void tell(Notice notice) {
         lines.accept(NoticeLines.withoutTalk(notice, isOnTerminal));
         Notices kept = notices;

@@ -14,18 +14,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the operating system's events for a folder to {@link TouchedPaths}, and reports when it cannot watch. */
+/** Passes the operating system's events for a folder to a listener, and reports when it cannot watch. */
 @NullMarked
-final class FolderEvents implements DirectoryChangeListener, Closeable {
-    private final TouchedPaths touched;
+public final class FolderEvents implements DirectoryChangeListener, Closeable {
+    private final Path folder;
+    private final Predicate<Path> isLeftOut;
+    private final Consumer<Path> touched;
     private final Consumer<Throwable> onFailure;
     private final ExecutorService thread;
     private @Nullable DirectoryWatcher watcher;
 
-    private FolderEvents(Path folder, TouchedPaths touched, Consumer<Throwable> onFailure) {
+    private FolderEvents(
+            Path folder, Predicate<Path> isLeftOut, Consumer<Path> touched, Consumer<Throwable> onFailure) {
+        this.folder = folder;
+        this.isLeftOut = isLeftOut;
         this.touched = touched;
         this.onFailure = onFailure;
         this.thread = Executors.newSingleThreadExecutor(
@@ -35,24 +41,27 @@ final class FolderEvents implements DirectoryChangeListener, Closeable {
     /**
      * Starts watching.
      *
+     * @param touched gets each changed path, or the folder itself if events were lost
      * @param onFailure called, now or later and on any thread, when a part of the folder cannot be watched
      */
-    static FolderEvents start(Path folder, TouchedPaths touched, Consumer<Throwable> onFailure) {
-        FolderEvents events = new FolderEvents(folder, touched, onFailure);
+    public static FolderEvents start(
+            Path folder, Predicate<Path> isLeftOut, Consumer<Path> touched, Consumer<Throwable> onFailure) {
+        FolderEvents events = new FolderEvents(folder, isLeftOut, touched, onFailure);
         try {
-            events.watch(folder);
+            events.watch();
         } catch (IOException e) {
             onFailure.accept(e);
         }
         return events;
     }
 
-    private void watch(Path folder) throws IOException {
+    private void watch() throws IOException {
         watcher = DirectoryWatcher.builder()
                 .paths(List.of(folder))
                 .fileHashing(false)
-                // Watches are scarce, so hidden folders get none.
-                .fileTreeVisitor((start, onFolder, _) -> FolderScan.walk(folder, start, onFolder::call, (_, _) -> {}))
+                // Watches are scarce, so folders that are left out get none.
+                .fileTreeVisitor(
+                        (start, onFolder, _) -> FolderScan.walk(start, isLeftOut, onFolder::call, (_, _) -> {}))
                 .listener(this)
                 .build();
         CompletableFuture<Void> watching = watcher.watchAsync(thread);
@@ -64,8 +73,8 @@ final class FolderEvents implements DirectoryChangeListener, Closeable {
 
     @Override
     public void onEvent(DirectoryChangeEvent event) {
-        if (event.eventType() == DirectoryChangeEvent.EventType.OVERFLOW) touched.addAll();
-        else touched.add(event.path());
+        if (event.eventType() == DirectoryChangeEvent.EventType.OVERFLOW) touched.accept(folder);
+        else if (!isLeftOut.test(event.path())) touched.accept(event.path());
     }
 
     /** A new subfolder could not be watched. That is harmless if it has already been deleted, or is unreadable anyway. */
@@ -74,7 +83,7 @@ final class FolderEvents implements DirectoryChangeListener, Closeable {
         boolean isHarmless = failure instanceof NoSuchFileException
                 || failure instanceof NotDirectoryException
                 || failure instanceof AccessDeniedException;
-        if (!isHarmless && !touched.isClosed()) onFailure.accept(failure);
+        if (!isHarmless && !thread.isShutdown()) onFailure.accept(failure);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Walks a shared folder: plain files and folders; no links, nothing that a dot hides, nothing that may not be read or is {@link OwnFiles}. */
 public final class FolderScan {
@@ -41,17 +42,21 @@ public final class FolderScan {
     }
 
     static void walk(Path root, Path start, OnFolder onFolder, OnFile onFile) throws IOException {
+        walk(start, path -> isHidden(root, path), onFolder, onFile);
+    }
+
+    static void walk(Path start, Predicate<Path> isLeftOut, OnFolder onFolder, OnFile onFile) throws IOException {
         Files.walkFileTree(start, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                if (isHidden(root, folder)) return FileVisitResult.SKIP_SUBTREE;
+                if (isLeftOut.test(folder)) return FileVisitResult.SKIP_SUBTREE;
                 onFolder.folder(folder);
                 return FileVisitResult.CONTINUE;
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                if (attributes.isRegularFile() && !isHidden(root, file)) onFile.file(file, attributes);
+                if (attributes.isRegularFile() && !isLeftOut.test(file)) onFile.file(file, attributes);
                 return FileVisitResult.CONTINUE;
             }
 

@@ -56,7 +56,8 @@ public final class FolderWatch implements AutoCloseable {
         this.state = new FolderState(folder, known, quiet.toNanos(), lookAgain.toNanos(), System.nanoTime());
         this.listener = listener;
         this.pollInterval = quiet.multipliedBy(POLL_QUIET_PERIODS);
-        this.events = FolderEvents.start(folder, touched, this::eventsFailed);
+        this.events =
+                FolderEvents.start(folder, path -> FolderScan.isHidden(folder, path), touched::add, this::eventsFailed);
         this.looker =
                 Thread.ofPlatform().daemon().name("folder-watch " + folder).unstarted(() -> Supervisor.run(this::run));
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -192,7 +193,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
         try {
             return agent.people().unread().stream()
                     .map(NoticeEntry::notice)
-                    .anyMatch(notice -> notice instanceof Notice.Note(String text, var _)
+                    .anyMatch(notice -> notice instanceof Notice.Note(String text, var _, var _)
                             && text.startsWith("the download of film.mkv failed: "));
         } catch (AgentException | IOException e) {
             throw new AssertionError(e);

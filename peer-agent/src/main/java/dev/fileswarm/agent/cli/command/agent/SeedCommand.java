@@ -2,19 +2,26 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.output.AgentReporter;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
+import dev.fileswarm.agent.cli.values.Names;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.SeedListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
-import dev.fileswarm.agent.service.offer.OfferRequest;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,7 +31,7 @@ import picocli.CommandLine.Parameters;
         description = "Offer every file in a folder and watch for changes",
         footer = {
             "",
-            "Runs the agent in the foreground. Symbolic links and dot files are skipped. A new file is offered once it has",
+            "Runs in the foreground, as the agent or beside a running one. Symbolic links and dot files are skipped. A new file is offered once it has",
             "stopped growing.",
             "",
             "Examples:",
@@ -54,15 +61,44 @@ public final class SeedCommand extends AgentCommand {
                     wanted, ErrorCode.NO_SUCH_FOLDER, "folder", "check the path, or create the folder");
         }
         seeded = wanted.toRealPath();
-        return runAgent(name != null ? name : config().name().orElse("seed"), bind);
+        if (!agent().isRunning())
+            return runAgent(name != null ? name : config().name().orElse("seed"), bind);
+        return besideAgent();
+    }
+
+    private ExitStatus besideAgent() throws IOException, AgentException, InterruptedException {
+        requireNoStartOptions();
+        PeerName peer = member().requireName();
+        if (bind != null || (name != null && !Names.parse(name).equals(peer))) {
+            throw CommandFailure.usage(
+                    "the agent of " + peer + " is already running, and keeps its name and address",
+                    Advice.of("omit --name and --bind, or first run: ").command("stop"));
+        }
+        seed(agent().start());
+        say("the agent has stopped, so " + seeded + " is no longer watched");
+        output().result(Map.of("name", peer));
+        return ExitStatus.OK;
     }
 
     @Override
     protected void started(Agent agent) throws AgentException, IOException, InterruptedException {
-        OfferRequest request = new OfferRequest(List.of(seeded.toString()), null, null, false, true);
-        new Confirmation(invocation()).beforeOffer(agent.trees(), request.paths());
-        OfferReport report = agent.offer(request, new AgentReporter(output()));
-        say("seeding " + seeded + ": " + Count.of(report.offered() + report.alreadyOffered(), "file")
-                + output().wording(", watching for changes", ", and what comes to it"));
+        seed(agent);
+    }
+
+    private void seed(AgentService agent) throws AgentException, IOException, InterruptedException {
+        new Confirmation(invocation()).beforeOffer(agent.trees(), List.of(seeded.toString()));
+        AgentReporter reporter = new AgentReporter(output());
+        agent.seed(seeded.toString(), new SeedListener() {
+            @Override
+            public void on(AgentEvent event) {
+                reporter.on(event);
+            }
+
+            @Override
+            public void started(OfferReport report) {
+                say("seeding " + seeded + ": " + Count.of(report.offered() + report.alreadyOffered(), "file")
+                        + output().wording(", watching for changes", ", and what comes to it"));
+            }
+        });
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.agent;
 import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.SharedHome;
+import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -43,6 +44,7 @@ public final class StatusCommand extends Command {
         SubscriptionHealth.of(agent()).warnings(output()).forEach(output()::warn);
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
+        fields.putAll(WatchReport.of(invocation()).print(output()));
         output().result(fields);
         return ExitStatus.OK;
     }
@@ -53,9 +55,10 @@ public final class StatusCommand extends Command {
         return status.udpPort() == null ? tcp : tcp + " and UDP port " + status.udpPort();
     }
 
-    private ExitStatus notRunning() throws IOException {
+    private ExitStatus notRunning() throws IOException, AgentException {
         SharedHome.describe(home()).ifPresent(output()::warn);
         output().line(output().wording("the agent is not running", "no agent runs for " + home().folder()));
+        WatchReport.of(invocation()).print(output());
         output().result(Map.of("running", false, "home", home().folder()));
         return ExitStatus.OK;
     }

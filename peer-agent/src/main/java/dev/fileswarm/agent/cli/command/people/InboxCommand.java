@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         description = "Show unread messages",
         footer = {
             "",
-            "Also shows files that are no longer shared. Everything shown is marked as read. Starts the agent if needed.",
+            "Also shows files that are no longer shared, and watches that are held. Everything shown is marked as read. Starts the agent if needed.",
             "",
             "Examples:",
             "  fileswarm inbox",
@@ -60,6 +60,7 @@ public final class InboxCommand extends Command {
                     Notice.PrivateClosed _,
                     Notice.PrivateBroke _,
                     Notice.Unshared _ -> true;
+            case Notice.Note note -> note.needsAttention();
             default -> false;
         };
     }

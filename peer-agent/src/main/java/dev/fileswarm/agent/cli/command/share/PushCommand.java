@@ -20,6 +20,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
@@ -68,6 +69,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  fileswarm push ./checkpoint model -m 'epoch 12'",
+            "  fileswarm push docs --watch",
             "  fileswarm push ./checkpoint model:beta",
             "  fileswarm push ./checkpoint model --snapshot --keep 3",
             "  fileswarm push ./checkpoint model --canary 1 --wait",
@@ -139,6 +141,9 @@ public final class PushCommand extends Command implements Resumable {
     boolean ifCurrent;
 
     @Mixin
+    WatchOption watch = new WatchOption();
+
+    @Mixin
     KeepOption keep = new KeepOption();
 
     @Mixin
@@ -178,6 +183,7 @@ public final class PushCommand extends Command implements Resumable {
                 new PushConsent(name != null, ifCurrent, null));
         Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
         boolean setsReaders = !readers.readers().isEmpty();
+        watch.check(invocation());
         keep.check(dryRun, output());
         if (dryRun) return new PushDryRun(invocation(), setsReaders).run(request, options);
         limits.requireSense();
@@ -193,9 +199,11 @@ public final class PushCommand extends Command implements Resumable {
         if (report.created() && report.version().number() == 1) noteOwnerKey(report.version());
         PushLines.printResult(output(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
         // Subscribers need no get. A pipe keeps the line, because scripts rely on it.
-        if (!output().isForPerson() || (!goal.live() && PushAdvice.HOW_TO_GET.claim(invocation(), report.version())))
+        if (!output().isForPerson()
+                || (!goal.live() && !watch.isSet && PushAdvice.HOW_TO_GET.claim(invocation(), report.version())))
             PushLines.printGetHint(output(), request, report);
         Map<String, Object> fields = PushLines.fields(request, report);
+        fields.putAll(watch.announce(output(), request, report));
         fields.putAll(keep.prune(invocation(), report.version().artifact()));
         RolloutId rollout =
                 RolloutId.of(report.version(), PushTarget.parse(request.name()).tag(), report.counter());
@@ -219,22 +227,27 @@ public final class PushCommand extends Command implements Resumable {
 
     private PushReport pushMakingRoom(PushRequest request) throws IOException, AgentException, InterruptedException {
         try {
-            return push(this, request, limits);
+            return push(this, request, limits, watch.call(keep.keep));
         } catch (AgentException e) {
             Reference artifact = PushTarget.parse(request.name()).reference().withSelector(Reference.Tag.LATEST);
             if (!e.code().equals(ProblemCode.TOO_MANY) || !keep.makeRoom(invocation(), artifact)) throw e;
-            return push(this, request, limits);
+            return push(this, request, limits, watch.call(keep.keep));
         }
     }
 
     /** Pushes through an agent that keeps running, and prints its notes. */
     static PushReport push(Command command, PushRequest request, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
+        return push(command, request, limits, TreesService::push);
+    }
+
+    private static PushReport push(Command command, PushRequest request, LimitOptions limits, PushQuestion.Call call)
+            throws IOException, AgentException, InterruptedException {
         Output output = command.output();
         AgentReporter reporter = new AgentReporter(output);
         AtomicReference<AgentEvent.@Nullable Note> recommendation = new AtomicReference<>();
         PushReport report = PushQuestion.push(
-                command.invocation(), command.agent().start(limits).trees(), request, event -> {
+                command.invocation(), command.agent().start(limits).trees(), call, request, event -> {
                     if (event instanceof AgentEvent.Note note
                             && SnapshotAdvice.isRecommendation(note.text())
                             && !output.isJson()) recommendation.set(note);

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -65,7 +67,9 @@ public final class SharesCommand extends Command {
         if (output().isForPerson()) noteMissingFolders();
         boolean isServing = agent().isRunning();
         if (!isServing && !items.isEmpty()) output().note("the agent is not running, so nothing is served right now");
-        output().result(Map.of("count", items.size(), "serving", isServing));
+        Map<String, Object> result = new TreeMap<>(Map.of("count", items.size(), "serving", isServing));
+        result.putAll(WatchReport.of(invocation()).print(output()));
+        output().result(result);
         return ExitStatus.OK;
     }
 

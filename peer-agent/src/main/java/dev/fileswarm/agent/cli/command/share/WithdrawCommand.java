@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.offer.StoredShares;
 import dev.fileswarm.agent.sharing.tree.share.NamedTrees;
+import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Parameters;
         description = "Stop sharing files or artifacts",
         footer = {
             "",
-            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, but a snapshot is deleted. An unfinished download is cancelled, and its data is kept.",
+            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, but a snapshot is deleted, and a watch ends. An unfinished download is cancelled, and its data is kept.",
             "",
             "Examples:",
             "  fileswarm withdraw big.iso",
@@ -135,8 +136,8 @@ public final class WithdrawCommand extends Command {
     }
 
     private List<Share> withdraw(List<String> named) throws IOException, AgentException, InterruptedException {
-        agent().checkIfStopped(
-                        store -> StoredShares.requireOffered(store, NamedTrees.namingNoStoredTree(store, named)));
+        agent().checkIfStopped(store -> StoredShares.requireOffered(
+                store, NamedTrees.namingNoStoredTree(store, Watches.namingNoStoredWatch(store, named))));
         return agent().start().withdraw(named);
     }
 

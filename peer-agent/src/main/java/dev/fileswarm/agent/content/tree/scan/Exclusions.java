@@ -15,12 +15,18 @@ import java.util.regex.Pattern;
 
 /** The rules that leave entries of one folder out of a tree. Immutable. */
 final class Exclusions {
-    private static final String IGNORE_FILE = ".fileswarmignore";
     private static final Set<String> VERSION_CONTROL = Set.of(".git", ".hg", ".svn");
 
     /** The names under which NFS, FUSE, SMB and AFS keep a deleted file until it is closed. */
     private static final Pattern DELETED =
             Pattern.compile("\\.(nfs\\.?|fuse_hidden|smbdelete|__smb|__afs)[\\p{XDigit}.]{4,}");
+
+    private static final Pattern EDITOR_FILE = Pattern.compile(String.join(
+            "|",
+            "\\..+\\.(?:sw[a-px]|swpx|kate-swp)|.+~", // Vim, Kate
+            "\\.#.+|#.+#", // Emacs
+            "\\.~lock\\..+#|lu\\d\\w+\\.tmp|~\\$.+", // LibreOffice, Microsoft Office
+            "\\.goutputstream-\\w+|.+___jb_(?:tmp|old)___")); // GNOME, JetBrains
 
     private final ScanOptions options;
 
@@ -41,7 +47,7 @@ final class Exclusions {
 
     /** The rules inside a folder, which add its ignore file. */
     Exclusions inside(Path folder, int depth) throws ScanException {
-        Path file = folder.resolve(IGNORE_FILE);
+        Path file = folder.resolve(ScanOptions.IGNORE_FILE);
         if (!Files.isRegularFile(file)) return this;
         List<Rule> extended = new ArrayList<>(rules);
         extended.add(1, new Rule(read(file), depth, LeftOutReason.IGNORED));
@@ -59,9 +65,27 @@ final class Exclusions {
             if (match == GlobList.Match.NEGATED) return Optional.empty();
         }
         if (!isFolder && isDeleted(names.getLast())) return Optional.of(LeftOutReason.DELETED);
+        if (!isFolder
+                && options.skipsEditorFiles()
+                && EDITOR_FILE.matcher(names.getLast()).matches()) return Optional.of(LeftOutReason.EDITOR_FILE);
         return names.contains(Bytecode.FOLDER) && Bytecode.isStaleElsewhere(location)
                 ? Optional.of(LeftOutReason.BYTECODE)
                 : Optional.empty();
+    }
+
+    /** Applies the rules of each folder on the way from the root to a path. */
+    boolean leaveOut(Path root, Path path) throws ScanException {
+        Exclusions current = this;
+        Path location = root;
+        List<String> names = new ArrayList<>();
+        for (int at = root.getNameCount(); at < path.getNameCount(); at++) {
+            current = current.inside(location, names.size());
+            location = location.resolve(path.getName(at));
+            names.add(path.getName(at).toString());
+            boolean isFolder = !location.equals(path) || Files.isDirectory(location, options.linkOptions());
+            if (current.reasonFor(location, names, isFolder).isPresent()) return true;
+        }
+        return false;
     }
 
     private static boolean isDeleted(String name) {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class IncompleteFiles {
         if (DOWNLOAD_SUFFIXES.contains(suffixOf(name))
                 || COMPANION_SUFFIXES.stream().anyMatch(suffix -> new File(file + suffix).exists()))
             return Optional.of("it looks like an unfinished download");
-        if (hasWriter(file)) return Optional.of("a program has it open for writing");
+        if (hasWriter(file) && !isOpenDocument(file)) return Optional.of("a program has it open for writing");
         return hasKnownFormat(name) && isTruncated(file, suffixOf(name))
                 ? Optional.of("it looks truncated")
                 : Optional.empty();
@@ -52,6 +53,11 @@ public final class IncompleteFiles {
         if (!hasKnownFormat(path)) return;
         if (sizeBytes < SMALL_FILE_BYTES && smallFiles++ >= MAX_PROBED_SMALL_FILES) return;
         if (isTruncated(location, suffix) || (!suffix.equals("bin") && hasWriter(location))) files = files.plus(path);
+    }
+
+    /** LibreOffice keeps a document open for writing until its window is closed. */
+    private static boolean isOpenDocument(Path file) {
+        return Files.exists(file.resolveSibling(".~lock." + file.getFileName() + "#"));
     }
 
     private boolean hasWriter(Path file) {

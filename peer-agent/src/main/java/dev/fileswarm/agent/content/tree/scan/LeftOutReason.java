@@ -8,7 +8,9 @@ public enum LeftOutReason {
     IGNORED("matched by .fileswarmignore"),
     SPECIAL_FILE("sockets, devices and pipes"),
     BYTECODE("Python bytecode that receivers would compile again"),
-    DELETED("deleted files that a program still has open");
+    DELETED("deleted files that a program still has open"),
+    EDITOR_FILE("editors' swap, backup and lock files"),
+    UNFINISHED("unfinished files, which follow when they are finished");
 
     private final String description;
 

@@ -64,16 +64,18 @@ public final class LikelySecrets {
     }
 
     private final Set<FileIdentity> keyless;
+    private final ScanScreen screen;
     private PathSample credentials = PathSample.NONE;
     private PathSample restricted = PathSample.NONE;
     private int probedFiles;
 
     public LikelySecrets() {
-        this(Set.of());
+        this(Set.of(), ScanScreen.NONE);
     }
 
     /** @param keyless files that need not be read, since an earlier search has found no key in them */
-    LikelySecrets(Set<FileIdentity> keyless) {
+    LikelySecrets(Set<FileIdentity> keyless, ScanScreen screen) {
+        this.screen = screen;
         this.keyless = keyless;
     }
 
@@ -101,12 +103,23 @@ public final class LikelySecrets {
     boolean examine(String path, Path location, FileStatus status, FileStatus parent) throws ScanException {
         boolean isTighter = (parent.mode() & ~status.mode() & READ_BY_GROUP_OR_OTHERS) != 0;
         if (status.kind() == FileStatus.Kind.FOLDER && isTighter && !path.equals("lost+found"))
-            restricted = restricted.plus(path + "/");
+            flag(path + "/", /* isCredential= */ false);
         if (status.kind() != FileStatus.Kind.FILE || status.identity().sizeBytes() == 0) return false;
         Verdict verdict = judge(path, location, status.identity());
-        if (verdict == Verdict.CREDENTIAL) credentials = credentials.plus(path);
-        else if (isTighter && !path.endsWith(OWNER_ONLY_SUFFIX)) restricted = restricted.plus(path);
+        if (verdict == Verdict.CREDENTIAL) flag(path, /* isCredential= */ true);
+        else if (isTighter && !path.endsWith(OWNER_ONLY_SUFFIX)) flag(path, /* isCredential= */ false);
         return verdict == Verdict.KEYLESS;
+    }
+
+    /** Makes sure that the limit does not spare the next small file. */
+    void allowAnotherSearch() {
+        probedFiles = Math.min(probedFiles, MAX_PROBED_FILES - 1);
+    }
+
+    private void flag(String path, boolean isCredential) {
+        if (isCredential) credentials = credentials.plus(path);
+        else restricted = restricted.plus(path);
+        screen.flagged(path, isCredential);
     }
 
     private Verdict judge(String path, Path location, FileIdentity identity) throws ScanException {

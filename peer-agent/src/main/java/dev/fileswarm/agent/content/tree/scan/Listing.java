@@ -130,6 +130,21 @@ final class Listing implements FolderWalk.Visitor {
 
     @Override
     public void entry(String path, Path location, FileStatus status) throws IOException {
+        switch (options.screen().choose(path, location, status)) {
+            case ScanScreen.Plain.TAKE -> add(path, location, status);
+            case ScanScreen.Plain.SEARCH -> {
+                secrets.allowAnotherSearch();
+                add(path, location, status);
+            }
+            case ScanScreen.Plain.LEAVE_OUT -> leftOut(path, LeftOutReason.UNFINISHED);
+            case ScanScreen.StandIn(Path file) -> {
+                source.standIns().put(path, file);
+                add(path, file, FileStatus.of(file));
+            }
+        }
+    }
+
+    private void add(String path, Path location, FileStatus status) throws IOException {
         if (++entryCount > TreeLimits.MAX_ENTRIES) {
             throw ScanException.overLimit(source.root(), "it has more than " + TreeLimits.MAX_ENTRIES + " entries");
         }

@@ -32,16 +32,22 @@ public final class ScanException extends IOException {
     static final int MAX_OTHER_LINKS = 10;
 
     private final Kind kind;
+    private final String path;
     private final String advice;
 
     private ScanException(Kind kind, String action, Path path, String why, String advice) {
         super("cannot " + action + " " + TreePaths.quote(path.toString()) + ": " + why);
         this.kind = kind;
+        this.path = path.toString();
         this.advice = advice;
     }
 
     public Kind kind() {
         return kind;
+    }
+
+    public Path path() {
+        return Path.of(path);
     }
 
     /** What the user can try. */
@@ -76,6 +82,11 @@ public final class ScanException extends IOException {
                 path,
                 "it changed while the folder was being read",
                 "try again when nothing writes to it, or leave it out with --exclude");
+    }
+
+    public static ScanException unfinished(Path path, String why) {
+        return new ScanException(
+                Kind.CHANGED, "push", path, why, "wait until it is finished, or leave it out with --exclude");
     }
 
     static ScanException invalidName(Path path, String part) {

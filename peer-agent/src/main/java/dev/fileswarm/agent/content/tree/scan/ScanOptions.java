@@ -14,9 +14,24 @@ import java.util.function.Predicate;
  * @param ownFiles recognizes Fileswarm's own files and folders by their absolute paths
  */
 public record ScanOptions(
-        GlobList excludes, LinkPolicy links, boolean rehash, Predicate<Path> ownFiles, ScanObserver observer) {
+        GlobList excludes,
+        LinkPolicy links,
+        boolean rehash,
+        Predicate<Path> ownFiles,
+        ScanObserver observer,
+        boolean skipsEditorFiles,
+        ScanScreen screen) {
+
+    public static final String IGNORE_FILE = ".fileswarmignore";
+
     public static final ScanOptions DEFAULT = new ScanOptions(
-            GlobList.of(List.of()), LinkPolicy.INSIDE_ONLY, /* rehash= */ false, _ -> false, ScanObserver.NONE);
+            GlobList.of(List.of()),
+            LinkPolicy.INSIDE_ONLY,
+            /* rehash= */ false,
+            _ -> false,
+            ScanObserver.NONE,
+            /* skipsEditorFiles= */ false,
+            ScanScreen.NONE);
 
     /**
      * Replaces the exclude patterns.
@@ -24,23 +39,40 @@ public record ScanOptions(
      * @throws IllegalArgumentException naming the pattern and the reason, if one is malformed
      */
     public ScanOptions withExcludes(List<String> patterns) {
-        return new ScanOptions(GlobList.of(patterns), links, rehash, ownFiles, observer);
+        return new ScanOptions(GlobList.of(patterns), links, rehash, ownFiles, observer, skipsEditorFiles, screen);
     }
 
     public ScanOptions withLinks(LinkPolicy links) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
     }
 
     public ScanOptions withRehash(boolean rehash) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
     }
 
     public ScanOptions withOwnFiles(Predicate<Path> ownFiles) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
     }
 
     public ScanOptions withObserver(ScanObserver observer) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
+    }
+
+    public ScanOptions withScreen(ScanScreen screen) {
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
+    }
+
+    public ScanOptions withoutEditorFiles() {
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, /* skipsEditorFiles= */ true, screen);
+    }
+
+    /** Whether a scan of the root leaves out a path below it, which need not exist. False if an ignore file is unreadable. */
+    public boolean leavesOut(Path root, Path path) {
+        try {
+            return new Exclusions(this).leaveOut(root, path);
+        } catch (ScanException e) {
+            return false;
+        }
     }
 
     LinkOption[] linkOptions() {

@@ -50,6 +50,10 @@ public final class CacheBudget {
         if (bytes != null) usedBytes.put(to, bytes);
     }
 
+    boolean isExceeded() {
+        return unusedBytes() < 0;
+    }
+
     boolean isZero() {
         return totalBytes == 0;
     }

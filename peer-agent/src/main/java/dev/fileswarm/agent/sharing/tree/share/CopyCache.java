@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.content.hash.ParallelTasks;
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.sharing.tree.share.CachePlan.Piece;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ final class CopyCache {
     private final Object filling = new Object();
 
     private volatile boolean isClosed;
+    private volatile boolean isRetired;
 
     CopyCache(Path folder, CacheBudget budget) {
         this.folder = folder;
@@ -50,6 +53,38 @@ final class CopyCache {
             }
             former.close();
         }
+    }
+
+    /** Links the pieces of a version that stays served beside this one, and takes over their share of the budget. */
+    void share(CopyCache former) {
+        synchronized (former) {
+            try {
+                Files.createDirectories(folder);
+                for (File file : former.files()) Placement.tryLink(folder.resolve(file.getName()), file.toPath());
+                budget.transfer(former.folder, folder);
+            } catch (IOException e) {
+                log.debug("no cache is shared with {}: {}", former.folder, e.toString());
+            }
+        }
+    }
+
+    /** Ends the filling for good, because the files belong to a later version now. */
+    synchronized void retire() {
+        isRetired = true;
+    }
+
+    boolean isRetired() {
+        return isRetired;
+    }
+
+    /** Counts the pieces that later versions lack against the budget, adds their keys, and returns their size. */
+    long account(Set<String> laterKeys) {
+        long ownBytes = 0;
+        for (File file : files()) {
+            if (laterKeys.add(file.getName()) && isRetired) ownBytes += file.length();
+        }
+        if (isRetired) recordSize(ownBytes);
+        return ownBytes;
     }
 
     /** Stores the missing pieces that the budget allows and whose files are unchanged. */
@@ -79,7 +114,7 @@ final class CopyCache {
 
     /** Returns the pieces that the budget allows by their keys, and deletes all others. */
     private synchronized Map<String, Piece> makeRoom(CachePlan plan) throws IOException {
-        if (isClosed) throw new IOException("the copy is no longer served");
+        if (isClosed || isRetired) throw new IOException("the copy has been replaced");
         if (!Files.isDirectory(folder)) {
             clear();
             Files.createDirectory(folder);
@@ -108,10 +143,10 @@ final class CopyCache {
     }
 
     private void store(OpenCopy copy, Piece piece, ByteBuffer blocks) throws IOException {
-        if (isClosed || !copy.readForCache(blocks, piece.offset())) return;
+        if (isClosed || isRetired || !copy.readForCache(blocks, piece.offset())) return;
 
         synchronized (this) {
-            if (isClosed) return;
+            if (isClosed || isRetired) return;
             Path path = fileOf(piece);
             if (Files.exists(path)) Folders.deleteRecursively(path);
             try (SteadyFile file = SteadyFile.openOrCreate(path)) {

@@ -53,9 +53,10 @@ public record CopyChecks(SharedTrees trees, AgentLog notices) {
         return false;
     }
 
-    /** Receivers may edit and delete their copies freely, so only the publisher is told. */
+    /** Receivers may edit and delete their copies freely, so only the publisher is told. A watch reports by itself. */
     private void tellPublisher(TreeCopy copy, String why, boolean partly) {
-        if (copy.origin() == TreeCopy.Origin.DOWNLOADED) log.info("{} in {} {}", copy.reference(), copy.path(), why);
+        if (copy.origin() == TreeCopy.Origin.DOWNLOADED || copy.watched() != null)
+            log.info("{} in {} {}", copy.reference(), copy.path(), why);
         else notices.tell(new Notice.Unshared(copy.reference(), copy.path(), copy.body(), why, partly));
     }
 

@@ -129,6 +129,11 @@ record CopyFolder(Path path) {
         return path.resolve("cache");
     }
 
+    /** See {@link StandIns}. */
+    Path standIns() {
+        return path.resolve("stand-ins");
+    }
+
     Path snapshot() {
         return path.resolve("snapshot");
     }
@@ -194,6 +199,7 @@ record CopyFolder(Path path) {
         for (Path optional : List.of(metadata().cuts(), snapshotIdentities())) {
             if (Files.exists(optional)) SteadyFile.sync(optional);
         }
+        if (Files.exists(standIns())) PlainFiles.forceFolder(standIns());
         PlainFiles.forceFolder(path);
     }
 

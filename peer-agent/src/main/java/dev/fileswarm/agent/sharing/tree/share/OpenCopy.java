@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** The files of a {@link TreeCopy}, seen through its open metadata. Thread-safe. */
 final class OpenCopy implements Closeable {
     private final Path root;
+    private final Map<String, Path> standIns = new HashMap<>();
     private final boolean followsLinks;
     private final Manifest manifest;
     private final TreeIndex index;
@@ -53,6 +55,7 @@ final class OpenCopy implements Closeable {
     private OpenCopy(
             TreeCopy copy,
             Path root,
+            CopyFolder folder,
             Manifest manifest,
             TreeIndex index,
             BlockHashFile blockHashes,
@@ -65,6 +68,10 @@ final class OpenCopy implements Closeable {
         this.blockHashes = blockHashes;
         this.identities = identities;
         this.mapped = mapped;
+        if (copy.origin() == TreeCopy.Origin.PUSHED
+                && folder.standIns().toFile().list() instanceof String[] names) {
+            for (String name : names) standIns.put(name, folder.standIns().resolve(name));
+        }
     }
 
     static OpenCopy open(TreeCopy copy, Path root, CopyFolder folder) throws IOException {
@@ -79,7 +86,8 @@ final class OpenCopy implements Closeable {
             BitSet mapped = copy.origin() == TreeCopy.Origin.SNAPSHOT
                     ? new BitSet()
                     : folder.metadata().readMapped();
-            return new OpenCopy(copy, root, manifest, index, blockHashes, FileIdentityTable.open(identities), mapped);
+            return new OpenCopy(
+                    copy, root, folder, manifest, index, blockHashes, FileIdentityTable.open(identities), mapped);
         } catch (IOException e) {
             index.close();
             if (blockHashes != null) blockHashes.close();
@@ -233,6 +241,8 @@ final class OpenCopy implements Closeable {
     }
 
     private Path locate(TreeEntry.File file) throws IOException {
+        Path standIn = standIns.isEmpty() ? null : standIns.get(StandIns.nameOf(file));
+        if (standIn != null) return standIn;
         Path path = BodyRange.locate(index, root, file);
         return followsLinks ? path.toRealPath() : path;
     }

@@ -55,6 +55,7 @@ final class Push implements AutoCloseable {
     private final PushTarget target;
     private final Path source;
     private final Optional<String> salt;
+    private final PushSupervisor supervisor;
     private final AgentListener listener;
     private final HashProgress progress;
     private final CopyFolder folder;
@@ -78,6 +79,7 @@ final class Push implements AutoCloseable {
             PushTarget target,
             Path source,
             Optional<String> salt,
+            PushSupervisor supervisor,
             AgentListener listener)
             throws IOException {
         this.trees = trees;
@@ -86,6 +88,7 @@ final class Push implements AutoCloseable {
         this.target = target;
         this.source = source;
         this.salt = salt;
+        this.supervisor = supervisor;
         this.listener = listener;
         this.progress = new HashingEvents(target.name().value(), listener);
         this.previous = earlierCopies.previousScan(source);
@@ -99,7 +102,8 @@ final class Push implements AutoCloseable {
 
     /** Hashes the source. The same read fills the patch, and makes a durable snapshot. */
     ScanResult scan(ScanOptions listing) throws IOException, InterruptedException {
-        ScanOptions options = listing.withObserver(patch);
+        ScanOptions options =
+                supervisor.prepare(listing, new StandIns(trees, source, folder)).withObserver(patch);
         return request.snapshot() && !isMoved()
                 ? scanWithSnapshot(options)
                 : TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
@@ -110,6 +114,7 @@ final class Push implements AutoCloseable {
     String review(ScanSummary summary, PushReview history, @Nullable SignedVersion current)
             throws AgentException, IOException, InterruptedException {
         String shrinkage = ShrinkGuard.check(request, summary, current);
+        supervisor.review(summary, current == null || current.files() == 0 ? null : shrinkage);
         if (isOfUsersFolder()) history.examine(current == null ? null : ArtifactVersion.of(current), salt.isPresent());
         history.requireConsent(this::warn);
         PushWarnings.report(request, summary, salt.isPresent(), shrinkage, this::warn);
@@ -147,17 +152,18 @@ final class Push implements AutoCloseable {
             return moves.publish(target, draft, new PublishListener() {
                 @Override
                 public void replacing(ArtifactVersion current) throws AgentException, IOException {
+                    supervisor.replacing(current);
                     reviewAgain(history, current);
                 }
 
                 @Override
                 public boolean isConditional() {
-                    return request.consent().ifCurrent();
+                    return request.consent().ifCurrent() || supervisor.kind() == TreeCopy.Watched.BY_WATCH;
                 }
 
                 @Override
                 public void sending(ArtifactVersion version) throws IOException {
-                    TreeCopy copy = TreeCopy.pushed(version, scan.cuts(), source, request);
+                    TreeCopy copy = TreeCopy.pushed(version, scan.cuts(), source, request, supervisor.kind());
                     // A folder that is to be moved stays where it is after a failure, so it needs no recovery.
                     if (!isMoved()) folder.savePending(copy);
                     pending = copy;
@@ -197,7 +203,7 @@ final class Push implements AutoCloseable {
             folder.sync();
         }
         if (isMoved()) moveToSnapshot();
-        TreeCopy copy = TreeCopy.pushed(published.version(), cuts, source, request);
+        TreeCopy copy = TreeCopy.pushed(published.version(), cuts, source, request, supervisor.kind());
         trees.add(copy, folder, isOfUsersFolder() ? copy.push() : null);
         isServed = true;
     }

@@ -73,6 +73,7 @@ final class SharedTree implements ContentSource {
     private volatile boolean isDoubted;
 
     private volatile boolean wasRead;
+    private volatile boolean isCheckWanted;
 
     /** Whether a changed file has been noticed, even one that the cache makes up for. */
     private volatile boolean isEdited;
@@ -196,6 +197,12 @@ final class SharedTree implements ContentSource {
         }
     }
 
+    /** Reads whole blocks from the files or the cache, and returns whether they are the tree's. */
+    boolean readVerified(OpenCopy open, ByteBuffer blocks, long bodyOffset) throws IOException {
+        open.read(blocks.slice(), bodyOffset);
+        return repair(open, blocks, bodyOffset);
+    }
+
     /** Replaces wrong blocks with cached ones, and returns whether all are right now. */
     private boolean repair(OpenCopy open, ByteBuffer blocks, long bodyOffset) throws IOException {
         List<Integer> wrong = open.wrongBlocks(blocks, bodyOffset);
@@ -278,13 +285,29 @@ final class SharedTree implements ContentSource {
 
     /** Takes over the cache of a copy that this one makes obsolete. Call this before the tree is served. */
     void inheritCache(SharedTree former) {
-        if (isPushedInPlace() && former.isPushedInPlace() && copy.scope().equals(former.copy.scope()))
-            cache.inherit(former.cache);
+        if (isPushedInPlace()
+                && former.isPushedInPlace()
+                && !former.isRetired()
+                && copy.scope().equals(former.copy.scope())) cache.inherit(former.cache);
+    }
+
+    CopyCache cache() {
+        return cache;
+    }
+
+    /** From now on the files are checked only once after each call, so that a watched folder at rest costs no more than any other. */
+    void retire() {
+        cache.retire();
+        isCheckWanted = true;
+    }
+
+    boolean isRetired() {
+        return cache.isRetired();
     }
 
     /** Completes the cache of a copy that was pushed in place. A failure costs only the cache. */
     CacheCoverage fillCache() {
-        if (!isPushedInPlace()) return CacheCoverage.NONE;
+        if (!isPushedInPlace() || isRetired()) return CacheCoverage.NONE;
 
         try (CopyHandle.Lease lease = handle.lease()) {
             return cache.fill(lease.copy());
@@ -308,7 +331,8 @@ final class SharedTree implements ContentSource {
     void maintain(boolean evenIfNotDue) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         try {
-            if (!evenIfNotDue && startNanos - nextCheckNanos < 0) return;
+            if (!evenIfNotDue && (startNanos - nextCheckNanos < 0 || (isRetired() && !isCheckWanted))) return;
+            isCheckWanted = false;
             fillCache();
             check();
             nextCheckNanos = startNanos + CHECK_PAUSE_FACTOR * (System.nanoTime() - startNanos);

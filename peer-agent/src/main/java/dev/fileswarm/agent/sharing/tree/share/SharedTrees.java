@@ -57,6 +57,7 @@ public final class SharedTrees implements AutoCloseable {
         for (SharedTree tree : served) {
             if (isSuperseded(tree)) remove(tree);
         }
+        RetiredCopies.restore(served);
         workingCopies.restore();
         recorder.catchUp(served, StoreFile.INDEXES.in(storeFolder));
     }
@@ -82,7 +83,9 @@ public final class SharedTrees implements AutoCloseable {
         for (SharedTree other : served) {
             boolean isRival = other.copy().origin() == tree.copy().origin()
                     && other.copy().origin() != TreeCopy.Origin.SNAPSHOT
-                    && other.copy().replaces(tree.copy());
+                    && other.copy().replaces(tree.copy())
+                    && !(tree.copy().retires(other.copy())
+                            && tree.copy().version() > other.copy().version());
             if (isRival && other.folder().savedAt().compareTo(tree.folder().savedAt()) > 0) return true;
         }
         return false;
@@ -131,10 +134,19 @@ public final class SharedTrees implements AutoCloseable {
         SharedTree added = servedFrom(copyFolder).orElse(null);
         if (added == null) return CacheCoverage.NONE;
         if (afresh) added.clearCache();
-        if (fileCount <= MAX_FILES_OF_AWAITED_FILL || cacheBudget.isZero()) return added.fillCache();
+        if (fileCount <= MAX_FILES_OF_AWAITED_FILL || cacheBudget.isZero()) return fillCache(added);
 
-        Thread.ofPlatform().name("fill cache").daemon().start(added::fillCache);
+        Thread.ofPlatform().name("fill cache").daemon().start(() -> fillCache(added));
         return CacheCoverage.FILLING;
+    }
+
+    private CacheCoverage fillCache(SharedTree added) {
+        CacheCoverage coverage = added.fillCache();
+        if (added.isRetired()) return coverage;
+        RetiredCopies retired = RetiredCopies.of(added, served);
+        retired.trimCaches();
+        retired.fitInto(cacheBudget);
+        return coverage;
     }
 
     private Optional<SharedTree> servedFrom(CopyFolder copyFolder) {
@@ -159,7 +171,7 @@ public final class SharedTrees implements AutoCloseable {
             store(entry.copy(), entry.folder());
             recorder.recordLate(entry);
         }
-        servedFrom(entry.folder()).ifPresent(SharedTree::fillCache);
+        servedFrom(entry.folder()).ifPresent(this::fillCache);
     }
 
     /** Waits for {@link #confirm}, so that a matching copy is afterwards either gone or among the served ones. */
@@ -184,6 +196,9 @@ public final class SharedTrees implements AutoCloseable {
             SharedTree tree = new SharedTree(copy, copyFolder, cacheBudget, this::heldChanged);
             tree.postponeFirstCheck();
             obsolete.forEach(tree::inheritCache);
+            RetiredCopies retired = RetiredCopies.of(tree, served);
+            retired.shareCache();
+            retired.retire();
             serve(tree);
         }
         obsolete.forEach(this::remove);
@@ -276,6 +291,7 @@ public final class SharedTrees implements AutoCloseable {
         tree.folder().save(changed);
         stopServing(tree);
         serve(changed, tree.folder());
+        if (tree.isRetired()) RetiredCopies.restore(served);
     }
 
     void remove(SharedTree tree) {

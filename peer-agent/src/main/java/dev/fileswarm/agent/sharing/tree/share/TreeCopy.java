@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param missingSinceMillis when the path was found missing, since 1970; 0 while it exists
  * @param scopeId null for a public version
  * @param push what the folder's working copy records; null for a download, and for a push of release 0.6.0 or earlier
+ * @param watched null unless the folder was watched when it was pushed
  */
 public record TreeCopy(
         Origin origin,
@@ -48,7 +49,14 @@ public record TreeCopy(
         boolean followsLinks,
         long missingSinceMillis,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scopeId,
-        @JsonInclude(JsonInclude.Include.NON_NULL) FolderEvent.@Nullable Pushed push) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) FolderEvent.@Nullable Pushed push,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Watched watched) {
+
+    /** Who has pushed a watched folder. */
+    public enum Watched {
+        BY_HAND,
+        BY_WATCH
+    }
 
     /** Where the copy came from. */
     public enum Origin {
@@ -58,7 +66,12 @@ public record TreeCopy(
         DOWNLOADED
     }
 
-    static TreeCopy pushed(ArtifactVersion version, @Nullable ContentId cuts, Path path, PushRequest request) {
+    static TreeCopy pushed(
+            ArtifactVersion version,
+            @Nullable ContentId cuts,
+            Path path,
+            PushRequest request,
+            @Nullable Watched watched) {
         return new TreeCopy(
                 request.snapshot() ? Origin.SNAPSHOT : Origin.PUSHED,
                 version.owner() + "/" + version.name(),
@@ -76,7 +89,8 @@ public record TreeCopy(
                 new FolderEvent.Pushed(
                         KnownVersion.of(version),
                         PushTarget.parse(request.name()).tag().name(),
-                        request.options()));
+                        request.options()),
+                watched);
     }
 
     static TreeCopy downloaded(TreeRequest request, ContentId body, boolean hasCuts, Path path, ChunkSet held) {
@@ -94,6 +108,7 @@ public record TreeCopy(
                 false,
                 0,
                 request.scopeId(),
+                null,
                 null);
     }
 
@@ -120,7 +135,8 @@ public record TreeCopy(
                 followsLinks,
                 missingMillis,
                 scopeId,
-                push);
+                push,
+                watched);
     }
 
     public Scope scope() {
@@ -160,7 +176,22 @@ public record TreeCopy(
         }
         if (other.origin == Origin.SNAPSHOT)
             return origin == Origin.SNAPSHOT && reference().equals(other.reference());
-        return artifact.equals(other.artifact);
+        return artifact.equals(other.artifact) && !retires(other);
+    }
+
+    boolean isPushedInPlace(String toArtifact, Path folder) {
+        return origin == Origin.PUSHED && artifact.equals(toArtifact) && path.equals(folder.toString());
+    }
+
+    /** Whether a watch has pushed this copy over the other, which is then served from its cache. */
+    boolean retires(TreeCopy other) {
+        return watched == Watched.BY_WATCH
+                && origin == Origin.PUSHED
+                && other.origin == Origin.PUSHED
+                && path.equals(other.path)
+                && artifact.equals(other.artifact)
+                && scope().equals(other.scope())
+                && version != other.version;
     }
 
     /** Whether a word of {@code withdraw} names this copy: exactly, by a path above it, or by the artifact's bare name. */

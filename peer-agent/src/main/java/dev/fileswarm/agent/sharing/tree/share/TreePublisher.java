@@ -32,6 +32,7 @@ import dev.fileswarm.agent.sharing.tree.work.TagComparison;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ public final class TreePublisher {
         return new PrivateFolders(trees.workingCopies(), trees::privateCopies, artifacts.grants()::isKnown);
     }
 
-    public PushReport push(PushRequest request, AgentListener listener)
+    public PushReport push(PushRequest request, PushSupervisor supervisor, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         PushTarget target = parseTarget(request.name()).withStrategy(request.strategy());
         ScanOptions listing =
@@ -70,7 +71,7 @@ public final class TreePublisher {
         Path source = resolveSource(request, target);
         PeerName signer = artifacts.moves().requireWritable(target);
         Optional<String> salt = artifacts.readers().saltForPush(target.reference());
-        try (Push push = new Push(trees, patchBases, request, target, source, salt, listener)) {
+        try (Push push = new Push(trees, patchBases, request, target, source, salt, supervisor, listener)) {
             ScanResult scan = push.scan(listing);
             try (ScannedFolder scanned =
                     new ScannedFolder(source, artifacts.withOwner(target.reference()), scan, push.metadata())) {
@@ -138,7 +139,13 @@ public final class TreePublisher {
                         folder, trees.workingCopies(), signer, new PushedVersions(artifacts, patchBases.indexes())));
     }
 
-    private @Nullable SignedVersion currentVersion(PushRequest request) throws AgentException {
+    /** The tag that a request moves, with its owner. */
+    public Reference tagOf(PushRequest request) throws AgentException {
+        return artifacts.withOwner(parseTarget(request.name()).reference());
+    }
+
+    /** The version of that tag, unverified; null if there is none. */
+    public @Nullable SignedVersion currentVersion(PushRequest request) throws AgentException {
         return TrackerProblems.explaining(() -> Optional.ofNullable(shrinkGuard.current(request)))
                 .orElse(null);
     }

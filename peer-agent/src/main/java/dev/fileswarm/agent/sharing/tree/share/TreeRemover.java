@@ -9,7 +9,10 @@ import dev.fileswarm.agent.sharing.artifact.Removals;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Removes versions, and frees this machine's copies of them. Thread-safe. */
@@ -52,6 +55,33 @@ public final class TreeRemover {
                 unneeded,
                 isOwn,
                 old.stream().filter(version -> version.neededFor() != null).toList());
+    }
+
+    /**
+     * Prunes the versions that a watch has made. Of a version that was pushed by hand from its folder, only the serving ends.
+     *
+     * @return the numbers of the freed versions
+     */
+    public synchronized List<Long> pruneWatched(Reference artifact, Path folder, int keep, List<Long> made)
+            throws AgentException, IOException {
+        Predicate<SharedTree> isRetired =
+                tree -> tree.isRetired() && tree.root().equals(folder);
+        Predicate<SignedVersion> candidates = version -> made.contains(version.number())
+                || pushedCopiesOf(ArtifactVersion.of(version).reference()).stream()
+                        .anyMatch(isRetired);
+        List<Long> freed = new ArrayList<>();
+        for (OldVersion version : removals.oldVersionsAmong(artifact, keep, candidates, uploads.get())
+                .reversed()) {
+            if (version.neededFor() != null) continue;
+            boolean isMade = made.contains(version.number());
+            if (isMade && removals.isOwn(artifact)) remove(Reference.parse(version.reference()), /* untag= */ false);
+            else
+                pushedCopiesOf(version.reference()).stream()
+                        .filter(tree -> isMade || isRetired.test(tree))
+                        .forEach(trees::remove);
+            freed.add(version.number());
+        }
+        return freed;
     }
 
     /** A restored tracker may have given the number of a snapshot to another tree. */

@@ -85,7 +85,7 @@ public final class Checkout implements Closeable {
 
     TreeChanges edits() throws AgentException, IOException, InterruptedException {
         TreeChanges.Builder edits = new TreeChanges.Builder();
-        ScanOptions options = scanOptions();
+        ScanOptions options = scanOptions().withoutEditorFiles();
         base.findEdits(copy.path(), options.links() == LinkPolicy.FOLLOW, edits);
         ExtraEntries.find(
                 base.entries(),

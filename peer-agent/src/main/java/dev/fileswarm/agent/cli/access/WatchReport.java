@@ -1,0 +1,56 @@
+package dev.fileswarm.agent.cli.access;
+
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.tree.watch.Watches;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** What {@code status} and {@code shares} say about watched folders. */
+@NullMarked
+public record WatchReport(List<WatchStatus> watches, List<String> idlePaths) {
+
+    private static final int WATCHES_REVISION = 6;
+
+    /** Asks the running agent. Without one, or with one of an earlier release, the stored watches are idle. */
+    public static WatchReport of(Invocation invocation) throws IOException, AgentException {
+        List<String> stored = Watches.storedPaths(invocation.home().file(HomeFile.STORE));
+        Optional<LocalApiAddress> address =
+                invocation.agent().address().filter(agent -> agent.revision() >= WATCHES_REVISION);
+        if (stored.isEmpty() || address.isEmpty()) return new WatchReport(List.of(), stored);
+        try {
+            return new WatchReport(
+                    new LocalApiClient(address.get()).agent().trees().watches(), List.of());
+        } catch (ConnectException ended) {
+            return new WatchReport(List.of(), stored);
+        }
+    }
+
+    /** Prints notes and warnings, and returns the fields for the JSON result. */
+    public Map<String, Object> print(Output output) {
+        for (WatchStatus watch : watches) {
+            watch.warning().ifPresentOrElse(output::warn, () -> output.note(watch.summary()));
+            if (watch.polling() != null)
+                output.note(
+                        watch.path() + " is scanned at intervals, which is slower (" + watch.polling()
+                                + "); on Linux, raise fs.inotify.max_user_watches and max_user_instances, and restart the agent");
+        }
+        for (String path : idlePaths)
+            output.warn(Advice.of("changes in " + path
+                            + " are pushed only while an agent of this release runs; to keep one running: ")
+                    .command("service install"));
+        return watches.isEmpty()
+                ? Map.of()
+                : Map.of("watches", watches.stream().map(RecordFields::of).toList());
+    }
+}

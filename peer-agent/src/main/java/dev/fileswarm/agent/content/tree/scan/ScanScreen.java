@@ -1,0 +1,30 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.tree.FileStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Decides which of the listed files a scan takes as they are. It is called in index order, on one thread. */
+public interface ScanScreen {
+
+    ScanScreen NONE = (_, _, _) -> Plain.TAKE;
+
+    /** What the scan does with an entry. Folders and links are always taken. */
+    sealed interface Choice {}
+
+    /** The choices that need no other file. */
+    enum Plain implements Choice {
+        TAKE,
+        /** Takes the file, and searches it for secrets even if very many have been searched. */
+        SEARCH,
+        LEAVE_OUT
+    }
+
+    /** Reads another file in place of the listed one. */
+    record StandIn(Path file) implements Choice {}
+
+    Choice choose(String path, Path location, FileStatus status) throws IOException;
+
+    /** The last entry is a likely secret, or else fewer users may read it than its folder. */
+    default void flagged(String path, boolean isCredential) {}
+}

@@ -1,0 +1,74 @@
+package dev.fileswarm.agent.sharing.tree.share;
+
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.Digest;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Restores the published bytes of files that are being rewritten, so that a new version can keep them. They lie in that version's
+ * {@link CopyFolder}, and are served from there. Not thread-safe.
+ */
+public final class StandIns {
+
+    private final SharedTrees trees;
+    private final Path source;
+    private final CopyFolder folder;
+    private long leftBytes = CachePlan.MAX_FOLDER_BYTES;
+
+    StandIns(SharedTrees trees, Path source, CopyFolder folder) {
+        this.trees = trees;
+        this.source = source;
+        this.folder = folder;
+    }
+
+    /** Empty if no copy of the source has the bytes any more, or if they are too many. */
+    public Optional<Path> restore(TreeEntry.File published, Path original) throws IOException {
+        if (published.sizeBytes() > leftBytes) return Optional.empty();
+        Path file = Files.createDirectories(folder.standIns()).resolve(nameOf(published));
+        for (SharedTree tree : trees.all().reversed()) {
+            if (!tree.copy().path().equals(source.toString()) || !extract(tree, published, file)) continue;
+            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(original);
+            if (published.isExecutable()) mode.add(PosixFilePermission.OWNER_EXECUTE);
+            else mode.remove(PosixFilePermission.OWNER_EXECUTE);
+            Files.setPosixFilePermissions(file, mode);
+            leftBytes -= published.sizeBytes();
+            return Optional.of(file);
+        }
+        return Optional.empty();
+    }
+
+    static String nameOf(TreeEntry.File file) {
+        return Digest.of(Digest.newSha256().digest(file.path().getBytes(StandardCharsets.UTF_8)))
+                .toString();
+    }
+
+    private static boolean extract(SharedTree tree, TreeEntry.File wanted, Path target) throws IOException {
+        try (CopyHandle.Lease lease = tree.open();
+                SteadyFile out = SteadyFile.openOrCreate(target)) {
+            if (!(lease.copy().index().find(wanted.path()).orElse(null) instanceof TreeEntry.File file)
+                    || !file.content().equals(wanted.content())) return false;
+            ByteBuffer buffer = ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES);
+            for (long at = file.bodyOffset(); at < file.bodyEnd(); ) {
+                long start = at - at % ChunkLayout.BLOCK_BYTES;
+                long end =
+                        Math.min(start + ChunkLayout.BLOCK_BYTES, tree.content().sizeBytes());
+                if (!tree.readVerified(lease.copy(), buffer.slice(0, (int) (end - start)), start)) return false;
+                out.write(
+                        buffer.slice((int) (at - start), (int) (Math.min(end, file.bodyEnd()) - at)),
+                        at - file.bodyOffset());
+                at = end;
+            }
+            out.force(/* metadataToo= */ true);
+            return true;
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.fileswarm.agent.sharing.tree.watch;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The checks that hold a watch without reading its folder: of the disk, and of the tag. */
+record WatchGuard(WatchParts parts, WatchRecord watch) {
+
+    void requireFolder() throws AgentException {
+        Advice toEnd = Advice.of("it goes on when that is back; to end it: ")
+                .command("withdraw " + ShellWord.of(watch.settings().artifact()));
+        for (String mount : watch.last().mounts()) {
+            if (!Mounts.isMountPoint(Path.of(mount)))
+                throw ErrorCode.FILE_NOT_FOUND.exception("nothing is mounted at " + mount, toEnd);
+        }
+        if (!isInPlace(watch.settings().folder()))
+            throw ErrorCode.FILE_NOT_FOUND.exception("the path is missing, or has become a link", toEnd);
+    }
+
+    private static boolean isInPlace(Path folder) {
+        try {
+            return folder.toRealPath().equals(folder);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Fails if a push would undo a rollback, another writer's version, or a removal. */
+    void requireTag() throws AgentException, IOException {
+        parts.recovery().run(Instant.now()); // the watch's own version, if its answer was lost
+        SignedVersion current = currentVersion();
+        if (current == null)
+            throw ErrorCode.NOT_CURRENT.exception(
+                    watch.settings().target() + " no longer exists",
+                    Advice.of("to publish it again: ").command(watch.settings().command()));
+        requireKnown(ArtifactVersion.of(current));
+    }
+
+    private @Nullable SignedVersion currentVersion() throws AgentException {
+        try {
+            return parts.publisher().currentVersion(watch.settings().request());
+        } catch (AgentException e) {
+            throw e.reworded("asking the tracker has failed (" + e.getMessage() + ")", Advice.of("it is tried again"));
+        }
+    }
+
+    void requireKnown(ArtifactVersion current) throws AgentException, IOException {
+        WatchRecord.Settings settings = watch.settings();
+        if (current.tree().equals(watch.last().tree()) || isBase(current)) return;
+        if (current.number() < watch.last().version()) {
+            throw ErrorCode.NOT_CURRENT.exception(
+                    settings.target() + " was moved back to v" + current.number(),
+                    Advice.of("to replace that version with the folder: ").command(settings.command()));
+        }
+        throw ErrorCode.NOT_CURRENT.exception(
+                current.pushedBy() + " has pushed " + current.reference() + ", which the folder lacks",
+                Advice.of("to update the folder and go on: ")
+                        .command("get " + ShellWord.of(settings.target()) + " -o " + ShellWord.of(settings.path())));
+    }
+
+    private boolean isBase(ArtifactVersion version) throws IOException {
+        return parts.trees().workingCopies().listAt(watch.settings().folder()).stream()
+                .filter(copy -> copy.artifact().equals(watch.settings().artifact()))
+                .anyMatch(copy ->
+                        copy.parts().stream().allMatch(part -> part.tree().equals(version.tree())));
+    }
+}

@@ -1,0 +1,28 @@
+package dev.fileswarm.agent.sharing.tree.watch;
+
+import java.util.Optional;
+
+/** Chooses the problems of a watch that go to the inbox: each once, and only if it lasts. Pure, and not thread-safe. */
+final class WatchNotices {
+
+    private final WatchTiming timing;
+    private Optional<String> cause = Optional.empty();
+    private long sinceNanos;
+    private boolean isTold;
+
+    WatchNotices(WatchTiming timing) {
+        this.timing = timing;
+    }
+
+    /** @param current identifies the problem; empty if there is none */
+    boolean isDue(Optional<String> current, boolean isHeld, long nowNanos) {
+        if (!current.equals(cause)) {
+            cause = current;
+            sinceNanos = nowNanos;
+            isTold = false;
+        }
+        if (cause.isEmpty() || isTold) return false;
+        isTold = nowNanos - sinceNanos >= (isHeld ? timing.settleNanos() : timing.routineNanos());
+        return isTold;
+    }
+}

@@ -1,0 +1,11 @@
+package dev.fileswarm.agent.sharing.tree.watch;
+
+import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.tree.share.PushRecovery;
+import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
+import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
+
+/** What every watch of an agent uses. */
+public record WatchParts(
+        SharedTrees trees, TreePublisher publisher, TreeRemover remover, PushRecovery recovery, AgentLog notices) {}

@@ -1,0 +1,191 @@
+package dev.fileswarm.agent.sharing.tree.watch;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushWarnings;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.sharing.tree.share.PushSupervisor;
+import dev.fileswarm.agent.sharing.tree.share.StandIns;
+import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
+import dev.fileswarm.agent.sharing.tree.work.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One push of a watched folder. Unless a person has asked for it, anything that a person would be warned of stops it. Not thread-safe. */
+final class WatchedPush implements PushSupervisor {
+
+    private final WatchParts parts;
+    private final WatchRecord.Settings settings;
+    private final @Nullable WatchRecord former;
+    private final Readiness readiness;
+    private final Duration quiet;
+
+    private @Nullable Checkout checkout;
+    private @Nullable ChangeScreen screen;
+    private boolean isListed;
+
+    /** @param former null for the push that starts the watch */
+    WatchedPush(
+            WatchParts parts,
+            WatchRecord.Settings settings,
+            @Nullable WatchRecord former,
+            Readiness readiness,
+            Duration quiet) {
+        this.parts = parts;
+        this.settings = settings;
+        this.former = former;
+        this.readiness = readiness;
+        this.quiet = quiet;
+    }
+
+    PushReport run(PushRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> {
+            try (Checkout opened = parts.trees()
+                    .workingCopies()
+                    .open(settings.folder(), settings.artifact())
+                    .orElse(null)) {
+                if (opened == null && !isByHand()) throw refusal("the home has lost the folder's record");
+                checkout = opened;
+                return parts.publisher().push(request, this, listener);
+            }
+        });
+    }
+
+    /** The watch's record after this push. A version that a person has pushed is never pruned. */
+    WatchRecord recordAfter(PushReport report) {
+        ChangeScreen found = Objects.requireNonNull(screen);
+        ArtifactVersion version = report.version();
+        List<Long> made = new ArrayList<>(former == null ? List.of() : former.made());
+        if (isByHand()) made.removeIf(number -> number == version.number());
+        else if (report.created()) made.add(version.number());
+        return new WatchRecord(
+                WatchRecord.FORMAT,
+                new WatchRecord.Settings(
+                        settings.path(),
+                        version.owner() + "/" + version.name(),
+                        settings.tag(),
+                        settings.options(),
+                        settings.strategy(),
+                        settings.keep()),
+                new WatchRecord.LastPush(
+                        version.number(),
+                        version.tree(),
+                        version.body(),
+                        found.fingerprint.value(),
+                        found.findings,
+                        found.mounts),
+                made);
+    }
+
+    /** What the listing has found; empty if it was cut short by anything but an unfinished file. */
+    Optional<ChangeScreen> listing() {
+        return Optional.ofNullable(screen).filter(found -> isListed || found.isStalled());
+    }
+
+    boolean hasBegunToRead() {
+        return screen != null;
+    }
+
+    /** The file that was not at rest, if that is why this push has failed. */
+    Optional<Path> restlessFile(AgentException failure) {
+        return failure.getCause() instanceof ScanException cause
+                        && cause.kind() == ScanException.Kind.CHANGED
+                        && screen != null
+                        && !screen.isStalled()
+                ? Optional.of(cause.path())
+                : Optional.empty();
+    }
+
+    @Override
+    public TreeCopy.Watched kind() {
+        return isByHand() ? TreeCopy.Watched.BY_HAND : TreeCopy.Watched.BY_WATCH;
+    }
+
+    @Override
+    public ScanOptions prepare(ScanOptions options, StandIns standIns) {
+        screen = new ChangeScreen(
+                settings.folder(), checkout == null ? null : checkout.base(), readiness, standIns, accepted());
+        return options.withoutEditorFiles().withScreen(screen);
+    }
+
+    @Override
+    public void review(ScanSummary scan, @Nullable String shrinkage)
+            throws AgentException, IOException, InterruptedException {
+        ChangeScreen found = Objects.requireNonNull(screen);
+        isListed = true;
+        List<String> warnings = new ArrayList<>(PushWarnings.ofCollisions(scan));
+        PushWarnings.ofMissingShards(scan).ifPresent(warnings::add);
+        found.findings.addAll(warnings);
+        if (isByHand()) return;
+
+        if (scan.lateChanges().count() > 0 && readiness.urgency() == Readiness.Urgency.PATIENT)
+            throw ScanException.changed(settings.folder());
+        requireStillGone(found.removed());
+        warnings.removeAll(accepted());
+        PathList secrets = found.newFindings.build();
+        if (secrets.count() > 0)
+            warnings.add("it would publish " + secrets.names(PathList.MAX_NOTED) + "; a line in "
+                    + ScanOptions.IGNORE_FILE + " leaves a file out");
+        if (shrinkage != null) warnings.add(shrinkage);
+        if (!warnings.isEmpty()) throw refusal(String.join("; ", warnings));
+    }
+
+    /** Many programs save a file by removing it first. A disk may also have been unmounted during the listing. */
+    private void requireStillGone(List<Path> removed) throws AgentException, ScanException, InterruptedException {
+        if (removed.isEmpty()) return;
+        Thread.sleep(quiet);
+        new WatchGuard(parts, Objects.requireNonNull(former)).requireFolder();
+        ScanOptions options = settings.scanOptions();
+        for (Path file : removed) {
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                    && isListable(file)
+                    && !options.leavesOut(settings.folder(), file)) throw ScanException.changed(file);
+        }
+    }
+
+    /** False for a file whose folder was replaced by a link, or whose name has only changed its case. */
+    private static boolean isListable(Path file) {
+        try (Stream<Path> siblings = Files.list(file.resolveSibling(".").toRealPath())) {
+            return siblings.anyMatch(file::equals);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void replacing(ArtifactVersion current) throws AgentException, IOException {
+        if (!isByHand()) new WatchGuard(parts, Objects.requireNonNull(former)).requireKnown(current);
+    }
+
+    private boolean isByHand() {
+        return readiness.urgency() == Readiness.Urgency.BY_HAND || readiness.urgency() == Readiness.Urgency.FIRST;
+    }
+
+    private Set<String> accepted() {
+        return former == null ? Set.of() : former.last().findings();
+    }
+
+    private static AgentException refusal(String why) {
+        return ErrorCode.UNSAFE_PUSH.exception(why, Advice.NONE);
+    }
+}

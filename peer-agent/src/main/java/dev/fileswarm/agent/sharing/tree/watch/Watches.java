@@ -1,0 +1,228 @@
+package dev.fileswarm.agent.sharing.tree.watch;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.sharing.tree.share.PushSupervisor;
+import dev.fileswarm.protocol.name.Reference;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** An agent's watches, at most one for each tag. Every push by hand passes here, since it may concern one. Thread-safe. */
+public final class Watches implements AutoCloseable {
+
+    /** A push by hand starts again without a file that has changed while it was read. */
+    private static final int MAX_RESTLESS_FILES = 10;
+
+    private final WatchParts parts;
+    private final WatchStore store;
+    private final Map<Reference, WatchLoop> loops = new ConcurrentHashMap<>();
+
+    /** The tags whose loops are stopped for a push by hand. */
+    @GuardedBy("this")
+    private final Set<Reference> paused = new HashSet<>();
+
+    @GuardedBy("this")
+    private boolean isRunning;
+
+    private volatile WatchTiming timing = WatchTiming.STANDARD;
+    private volatile boolean isClosed;
+
+    /** Reads the stored watches. They run from {@link #start} on. */
+    public Watches(WatchParts parts, Path storeFolder) throws IOException {
+        this.parts = parts;
+        this.store = new WatchStore(StoreFile.WATCHES.in(storeFolder));
+        for (WatchRecord record : store.load(problem -> parts.notices()
+                .alert(Advice.of(problem + "; to watch it again: ").command("push PATH NAME --watch"))))
+            install(record, Map.of(), /* isRestored= */ true);
+    }
+
+    /** Returns the words of {@code withdraw} that name no watch, for a home whose agent is not running. */
+    public static List<String> namingNoStoredWatch(Path storeFolder, List<String> words) throws IOException {
+        List<WatchRecord> records = new WatchStore(StoreFile.WATCHES.in(storeFolder)).load(_ -> {});
+        return words.stream()
+                .filter(word -> records.stream().noneMatch(record -> record.isNamedBy(word)))
+                .toList();
+    }
+
+    /** The watched paths of such a home. */
+    public static List<String> storedPaths(Path storeFolder) throws IOException {
+        return new WatchStore(StoreFile.WATCHES.in(storeFolder))
+                .load(_ -> {}).stream()
+                        .map(record -> record.settings().path())
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
+    /** Does nothing the second time. */
+    public synchronized void start(WatchTiming chosen) {
+        if (isRunning) return;
+        isRunning = true;
+        timing = chosen;
+        Map.copyOf(loops).forEach((tag, loop) -> {
+            if (!paused.contains(tag)) install(loop.record(), Map.of(), /* isRestored= */ true);
+        });
+    }
+
+    public List<WatchStatus> list() {
+        return loops.values().stream()
+                .map(WatchLoop::status)
+                .sorted(Comparator.comparing(WatchStatus::path).thenComparing(WatchStatus::artifact))
+                .toList();
+    }
+
+    /** Pushes, and from then on watches the path, in place of the tag's former watch. */
+    public PushReport watch(PushRequest request, int keep, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (keep < 1 || request.move())
+            throw new IllegalArgumentException("a watch keeps its folder, and at least one version");
+        start(WatchTiming.STANDARD);
+        Reference tag = parts.publisher().tagOf(request);
+        WatchRecord.Settings settings = new WatchRecord.Settings(
+                realPathOf(request),
+                tag.owner() + "/" + tag.name(),
+                tag.selector().toString(),
+                request.options(),
+                request.strategy(),
+                keep);
+        return pushPaused(request, settings, Readiness.Urgency.FIRST, listener);
+    }
+
+    /** Pushes once. If the path is watched for this tag, that releases the watch. */
+    public PushReport push(PushRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        WatchLoop loop = loops.get(parts.publisher().tagOf(request));
+        if (loop != null && loop.record().settings().path().equals(realPathOf(request)))
+            return pushPaused(
+                    request, loop.record().settings().selectingLike(request), Readiness.Urgency.BY_HAND, listener);
+        PushReport report = parts.publisher().push(request, PushSupervisor.NONE, listener);
+        if (loop != null) checkTags();
+        return report;
+    }
+
+    private PushReport pushPaused(
+            PushRequest request, WatchRecord.Settings settings, Readiness.Urgency urgency, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        Reference tag = settings.target();
+        WatchLoop stopped = pause(tag);
+        try {
+            parts.recovery().run(Instant.now()); // the pause may have interrupted a push
+            Set<Path> restless = new HashSet<>();
+            while (true) {
+                WatchedPush push = new WatchedPush(
+                        parts,
+                        settings,
+                        stopped == null ? null : stopped.record(),
+                        new Readiness(timing, Set.of(), restless, urgency),
+                        timing.quiet());
+                try {
+                    PushReport report = push.run(request, listener);
+                    if (urgency == Readiness.Urgency.FIRST || stopped != null)
+                        replace(
+                                stopped,
+                                push.recordAfter(report),
+                                push.listing().orElseThrow().unfinished);
+                    return report;
+                } catch (AgentException e) {
+                    Optional<Path> changed = push.restlessFile(e);
+                    if (changed.isEmpty() || !restless.add(changed.get()) || restless.size() > MAX_RESTLESS_FILES)
+                        throw e;
+                }
+            }
+        } finally {
+            resume(tag, stopped);
+        }
+    }
+
+    private @Nullable WatchLoop pause(Reference tag) throws InterruptedException {
+        synchronized (this) {
+            while (!paused.add(tag)) wait();
+        }
+        WatchLoop loop = loops.get(tag);
+        if (loop != null) loop.stop();
+        return loop;
+    }
+
+    /** A watch that was withdrawn during the push stays ended. */
+    private synchronized void replace(@Nullable WatchLoop stopped, WatchRecord record, Map<String, String> unfinished)
+            throws IOException {
+        if (!Objects.equals(loops.get(record.settings().target()), stopped)) return;
+        store.save(record);
+        install(record, unfinished, /* isRestored= */ false);
+    }
+
+    private synchronized void resume(Reference tag, @Nullable WatchLoop stopped) {
+        if (stopped != null && stopped.equals(loops.get(tag)))
+            install(stopped.record(), Map.of(), /* isRestored= */ false);
+        paused.remove(tag);
+        notifyAll();
+    }
+
+    private synchronized void install(WatchRecord record, Map<String, String> unfinished, boolean isRestored) {
+        WatchLoop loop = new WatchLoop(
+                new WatchedFolder(parts, store, timing, record, unfinished), timing, isRestored, parts.notices());
+        loops.put(record.settings().target(), loop);
+        if (isRunning && !isClosed) loop.start();
+    }
+
+    /** Makes the watches look at their tags now, after this machine has moved one. */
+    public void checkTags() {
+        loops.values().forEach(loop -> loop.request(WatchMachine.Step.TIDY));
+    }
+
+    public boolean has(String word) {
+        return loops.values().stream().anyMatch(loop -> loop.record().isNamedBy(word));
+    }
+
+    /** Ends the watches that the words of {@code withdraw} name, and the serving of their folders. Returns their last versions. */
+    public synchronized List<Share> withdraw(List<String> words) throws AgentException {
+        List<Share> ended = new ArrayList<>();
+        for (WatchLoop loop : List.copyOf(loops.values())) {
+            if (words.stream().noneMatch(loop.record()::isNamedBy)) continue;
+            loop.stop();
+            WatchRecord.Settings settings = loop.record().settings();
+            try {
+                store.delete(loop.record());
+            } catch (IOException e) {
+                throw DiskProblems.of(StoreException.of(e, "end the watch in", store.folder()));
+            }
+            loops.remove(settings.target());
+            parts.trees().named().withdrawPushed(settings.artifact(), settings.folder());
+            ended.add(loop.record().toShare());
+        }
+        return ended;
+    }
+
+    /** A missing path is for the push to report. */
+    private static String realPathOf(PushRequest request) throws IOException {
+        Path path = Path.of(request.path());
+        return Files.exists(path) ? path.toRealPath().toString() : request.path();
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        loops.values().forEach(WatchLoop::stop);
+    }
+}

@@ -1,0 +1,304 @@
+package dev.fileswarm.agent.app.daemon;
+
+import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
+import dev.fileswarm.agent.service.artifact.WatchStatus.State;
+import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
+import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
+import dev.fileswarm.agent.sharing.tree.watch.WatchTiming;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Anna watches {@code docs}, and Ben downloads what its tag points to. */
+class WatchTest {
+
+    private static final WatchTiming FAST = new WatchTiming(Duration.ofMillis(30));
+    private static final String DOCS = "anna/docs";
+    private static final String TOKEN = "ghp_" + "a1B2".repeat(9);
+
+    @TempDir
+    Path folder;
+
+    private TreeAgents agents;
+    private Path docs;
+    private final List<Process> writers = new ArrayList<>();
+
+    @BeforeEach
+    void createFolder() throws Exception {
+        agents = new TreeAgents(folder);
+        docs = Files.createDirectories(folder.resolve("docs/sub")).getParent();
+        write("a.txt", "first");
+        write("sub/b.txt", "bee");
+        write("ballast", "x".repeat(40_000));
+    }
+
+    @AfterEach
+    void stop() {
+        writers.forEach(Process::destroy);
+        agents.close();
+    }
+
+    @Test
+    void edits_renames_and_deletions_arrive_without_the_files_of_editors() throws Exception {
+        write(".a.txt.swp", "swap");
+        watch(5);
+        write(".~lock.a.txt#", "lock");
+        Files.createSymbolicLink(docs.resolve(".#a.txt"), Path.of("/nowhere"));
+        Files.move(docs.resolve("sub"), docs.resolve("moved"));
+        awaitVersion(2, State.CURRENT);
+        write("moved/b.txt", "edited");
+        awaitVersion(3, State.CURRENT);
+        Files.delete(docs.resolve("a.txt"));
+        awaitVersion(4, State.CURRENT);
+
+        Path got = download(DOCS);
+        assertThat(got.toFile().list()).containsExactlyInAnyOrder("ballast", "moved");
+        assertThat(got.resolve("moved/b.txt")).hasContent("edited");
+    }
+
+    @Test
+    void it_keeps_its_last_versions_over_a_restart_and_prunes_only_its_own() throws Exception {
+        watch(3);
+        for (int number = 2; number <= 5; number++) {
+            write("a.txt", "text " + number);
+            awaitVersion(number, State.CURRENT);
+        }
+        agents.stop("anna");
+        write("a.txt", "while stopped");
+        awaitVersion(6, State.CURRENT);
+
+        await().untilAsserted(() -> assertThat(anna().versions(DOCS, 10))
+                .extracting(ArtifactVersion::number)
+                .containsExactly(6L, 5L, 4L, 1L));
+        await().untilAsserted(() -> assertThat(served()).containsExactlyInAnyOrder(4L, 5L, 6L));
+        assertThat(download(DOCS + ":v4").resolve("a.txt")).hasContent("text 4");
+        assertThat(download(DOCS).resolve("a.txt")).hasContent("while stopped");
+
+        anna().push(request(), NOBODY);
+        assertThat(served()).containsExactly(6L);
+    }
+
+    @Test
+    void unfinished_files_keep_their_published_bytes_or_are_left_out() throws Exception {
+        watch(5);
+        agents.stop("anna");
+        keepOpen("a.txt");
+        keepOpen("new.iso");
+        write("sub/b.txt", "edited");
+
+        assertThat(awaitVersion(2, State.WAITING).problem()).contains("a.txt", "new.iso");
+        write("sub/b.txt", "edited again");
+        awaitVersion(3, State.WAITING);
+        Path got = download(DOCS);
+        assertThat(got.resolve("a.txt")).hasContent("first");
+        assertThat(got.resolve("sub/b.txt")).hasContent("edited again");
+        assertThat(got.resolve("new.iso")).doesNotExist();
+
+        writers.forEach(Process::destroy);
+        await().until(() -> status().state() == State.CURRENT);
+        assertThat(download(DOCS).resolve("new.iso")).hasContent("half");
+        assertThat(download(DOCS).resolve("a.txt")).hasContent("half");
+    }
+
+    @Test
+    void without_a_cache_a_rewritten_file_holds_the_watch() throws Exception {
+        agents.limitPushCache(0);
+        watch(5);
+        keepOpen("a.txt");
+        assertThat(awaitVersion(1, State.HELD).problem()).contains("a.txt");
+
+        write(".~lock.a.txt#", "LibreOffice keeps a saved document open");
+        awaitVersion(2, State.CURRENT);
+    }
+
+    @Test
+    void a_new_secret_holds_it_until_a_push_by_hand() throws Exception {
+        write(".env", "A=1");
+        watch(5);
+        write(".env", "A=2");
+        awaitVersion(2, State.CURRENT);
+
+        write("a.txt", TOKEN);
+        WatchStatus held = awaitVersion(2, State.HELD);
+        assertThat(held.problem()).contains("a.txt (a likely secret)").doesNotContain(".env");
+        assertThat(held.advice()).endsWith("fileswarm push " + docs + " anna/docs");
+        await().untilAsserted(() -> assertThat(agents.agent("anna").people().unread())
+                .anyMatch(entry -> entry.notice() instanceof Notice.Note note
+                        && note.needsAttention()
+                        && note.text().contains("a.txt")));
+        agents.stop("anna");
+        awaitVersion(2, State.HELD);
+
+        anna().push(request("a.txt"), NOBODY);
+        write("sub/b.txt", "edited");
+        awaitVersion(4, State.CURRENT);
+        assertThat(download(DOCS).resolve("a.txt")).doesNotExist();
+    }
+
+    @Test
+    void a_missing_emptied_or_shrunken_folder_holds_it_until_the_files_are_back() throws Exception {
+        watch(5);
+        Path away = Files.move(docs, folder.resolve("away"));
+        awaitProblem("is missing");
+        Files.createDirectory(docs);
+        awaitProblem("has no files");
+        write("a.txt", "second");
+        awaitProblem("most files are gone");
+        Files.move(away.resolve("ballast"), docs.resolve("ballast"));
+
+        awaitVersion(2, State.CURRENT);
+    }
+
+    @Test
+    void a_rollback_holds_it() throws Exception {
+        watch(5);
+        write("a.txt", "bad");
+        awaitVersion(2, State.CURRENT);
+
+        anna().tag(DOCS + ":v1", "latest", false);
+        write("a.txt", "mended");
+        awaitProblem("was moved back to v1");
+        assertThat(download(DOCS).resolve("a.txt")).hasContent("first");
+
+        anna().push(request(), NOBODY);
+        awaitVersion(3, State.CURRENT);
+    }
+
+    @Test
+    void another_writers_version_holds_it_until_the_folder_is_updated() throws Exception {
+        watch(5);
+        Path bens = download(DOCS);
+        anna().addWriter(DOCS, "ben");
+        Files.writeString(bens.resolve("sub/b.txt"), "Ben's");
+        ArtifactVersion his = agents.agent("ben")
+                .trees()
+                .push(
+                        new PushRequest(bens.toString(), DOCS, "", List.of(), LinkPolicy.INSIDE_ONLY, false, false),
+                        NOBODY)
+                .version();
+        write("a.txt", "Anna's");
+        awaitProblem("ben has pushed anna/docs:v2");
+
+        agents.awaitHolder("ben", his);
+        agents.agent("anna").fetch(TreeAgents.request(his, docs), NOBODY);
+        awaitVersion(3, State.CURRENT);
+        Path got = download(DOCS);
+        assertThat(got.resolve("a.txt")).hasContent("Anna's");
+        assertThat(got.resolve("sub/b.txt")).hasContent("Ben's");
+    }
+
+    @Test
+    void it_catches_up_when_the_tracker_is_back() throws Exception {
+        watch(5);
+        agents.tracker.away(true);
+        write("a.txt", "offline");
+        assertThat(awaitVersion(1, State.HELD).problem()).contains("tracker");
+
+        agents.tracker.away(false);
+        awaitVersion(2, State.CURRENT);
+    }
+
+    @Test
+    void a_single_file_is_watched_until_its_version_is_withdrawn() throws Exception {
+        anna().watch(
+                        new PushRequest(
+                                docs.resolve("a.txt").toString(),
+                                "docs",
+                                "",
+                                List.of(),
+                                LinkPolicy.INSIDE_ONLY,
+                                false,
+                                false),
+                        5,
+                        NOBODY);
+        write("a.txt", "second");
+        awaitVersion(2, State.CURRENT);
+        assertThat(download(DOCS)).hasContent("second");
+
+        assertThat(agents.agent("anna").withdraw(List.of(DOCS + ":v2")))
+                .extracting(Share::name)
+                .containsExactly(DOCS + ":v2");
+        assertThat(served()).isEmpty();
+        agents.stop("anna");
+        assertThat(anna().watches()).isEmpty();
+    }
+
+    private TreesService anna() throws Exception {
+        agents.agent("anna").watches().start(FAST);
+        return agents.agent("anna").trees();
+    }
+
+    private PushRequest request(String... exclude) {
+        return new PushRequest(docs.toString(), "docs", "", List.of(exclude), LinkPolicy.INSIDE_ONLY, false, false);
+    }
+
+    private void watch(int keep) throws Exception {
+        anna().watch(request(), keep, NOBODY);
+        awaitVersion(1, State.CURRENT);
+    }
+
+    /** In one step, so that each call makes one version however slow the machine is. */
+    private void write(String path, String text) throws IOException {
+        Files.move(
+                Files.writeString(folder.resolve("draft"), text), docs.resolve(path), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Replaces a file with one that another process has open for writing. */
+    private void keepOpen(String path) throws IOException {
+        Path draft = Files.writeString(folder.resolve("draft"), "half");
+        writers.add(new ProcessBuilder("cat")
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(draft.toFile()))
+                .start());
+        Files.move(draft, docs.resolve(path), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private WatchStatus status() throws Exception {
+        return anna().watches().getFirst();
+    }
+
+    private WatchStatus awaitVersion(long number, State state) throws Exception {
+        TreesService trees = anna();
+        return await().until(
+                        () -> trees.watches().getFirst(),
+                        status -> status.version() == number && status.state() == state);
+    }
+
+    private void awaitProblem(String text) {
+        await().until(
+                        this::status,
+                        status ->
+                                status.state() == State.HELD && status.problem().contains(text));
+    }
+
+    private List<Long> served() throws IOException {
+        return StoredTrees.list(agents.home("anna").resolve("store")).stream()
+                .map(TreeCopy::version)
+                .toList();
+    }
+
+    private Path download(String reference) throws Exception {
+        ArtifactVersion version = anna().resolve(reference).version();
+        Path target = Files.createTempDirectory(folder, "got").resolve("docs");
+        agents.awaitHolder("anna", version);
+        agents.agent("ben").fetch(TreeAgents.request(version, target), NOBODY);
+        return target;
+    }
+}
