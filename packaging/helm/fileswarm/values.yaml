@@ -74,6 +74,7 @@ agent:
   enabled: true
   # "folder" is a name in the applications' claim. The other keys are those of [[subscription]] in config.toml, such as keep.
   # An artifact with a version, such as team/model:v7, pins the nodes to it.
+  # The lists "include" and "exclude" keep only a part of each version.
   # Checks belong to the pods: "attach --check" and "attach --startup-check".
   subscriptions:
     - artifact: team/model

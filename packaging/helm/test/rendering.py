@@ -155,6 +155,11 @@ class RenderingTest(unittest.TestCase):
         self.assertNotEqual(before.all("DaemonSet"), after.all("DaemonSet"))
         self.assertEqual(before.all("Deployment"), after.all("Deployment"))
 
+    def test_a_subscription_can_keep_a_part(self) -> None:
+        patterns = {"include": ["*.json", "q4/"], "exclude": ["tests/"]}
+        chart = Rendered(agent={"subscriptions": [{"artifact": "a/b", "folder": "b", **patterns}]})
+        self.assertEqual({key: chart.config("agent")["subscription"][0][key] for key in patterns}, patterns)
+
     def test_a_subscription_can_be_pinned(self) -> None:
         chart = Rendered(agent={"subscriptions": [{"artifact": "a/b:v7", "folder": "b"}]})
         self.assertEqual(chart.config("agent")["subscription"][0]["artifact"], "a/b:v7")

@@ -59,6 +59,34 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void patterns_come_from_options_or_settings_and_are_listed() throws IOException {
+        Files.writeString(folder.resolve("anna/app/big.bin"), "left out");
+        AgentHomes.succeed(anna, "push", "app");
+        homes.tracker().assignments.release("anna/app");
+        CommandLineRunner ben = homes.online("ben");
+
+        AgentHomes.succeed(ben, "subscribe", "anna/app", "--into=srv", "--exclude=*.bin", "--wait");
+        assertThat(into.resolve("current").toFile().list()).containsExactly("name");
+        assertThat(ben.run("subscriptions").err()).contains("only a part of anna/app: --exclude '*.bin'");
+        AgentHomes.succeed(ben, "verify", "srv/current", "anna/app", "--exclude=*.bin");
+        assertThat(ben.run("verify", "srv/current", "anna/app").status()).isEqualTo(6);
+        assertThat(ben.run("subscribe", "anna/app", "--into=all", "--archive", "--include=a")
+                        .err())
+                .contains("an archive keeps complete copies");
+        assertThat(ben.run("subscribe", "anna/app", "--into=srv", "--include=[").status())
+                .isEqualTo(2);
+
+        CommandLineRunner carla = homes.registered("carla");
+        Path config = carla.home().resolve("config.toml");
+        String table = "[[subscription]]\nartifact = 'anna/app'\ninto = '~/srv'\n";
+        Files.writeString(config, table + "include = ['a', 'b/']\nexclude = 'c'\n");
+        assertThat(carla.run("subscriptions", "--json").out())
+                .contains("\"include\":[\"a\",\"b/\"],\"exclude\":[\"c\"]");
+        Files.writeString(config, table + "include = [1]\n");
+        assertThat(carla.run("subscriptions").err()).contains("must be a list of patterns");
+    }
+
+    @Test
     void options_that_would_be_ignored_with_or_without_foreground_are_refused() {
         assertThat(anna.run("subscribe", "anna/app", "--into=srv", "--ready-port=0")
                         .err())

@@ -187,6 +187,7 @@ public final class ScriptedRollouts {
         if (words[1].equals("downloading"))
             row.putAll(Map.of("bytesDone", 60, "bytesTotal", 100, "bytesPerSecond", 112_000_000, "liveVersion", 1));
         if (words[0].startsWith("counted")) row.put("bytesReceived", 2);
+        if (words[0].startsWith("partial")) row.put("bytesTotal", 1);
         if (words[0].startsWith("ahead")) row.put("liveVersion", 99);
         Matcher health = HEALTH.matcher(words.length > 2 ? words[2] : "");
         if (health.matches()) {

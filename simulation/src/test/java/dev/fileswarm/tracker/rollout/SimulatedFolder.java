@@ -25,7 +25,7 @@ final class SimulatedFolder {
 
     void add(long version) {
         record = record.with(
-                new FolderRecord.Version(version, "tree", "body", null, FolderRecord.Condition.COMPLETE, null));
+                new FolderRecord.Version(version, "tree", "body", null, FolderRecord.Condition.COMPLETE, null, null));
     }
 
     void prune(Set<Long> wanted) {

@@ -27,6 +27,8 @@ public final class ConfiguredSubscriptions {
             "artifact",
             "into",
             "keep",
+            "include",
+            "exclude",
             "max-size",
             "on-update",
             "hook-timeout",
@@ -93,7 +95,9 @@ public final class ConfiguredSubscriptions {
                         flag("attachable"),
                         check(),
                         null,
-                        flag("no-hard-links"))
+                        flag("no-hard-links"),
+                        patterns("include"),
+                        patterns("exclude"))
                 .parse();
     }
 
@@ -129,6 +133,15 @@ public final class ConfiguredSubscriptions {
         if (value instanceof String || value instanceof Integer || value instanceof Long)
             return Optional.of(value.toString());
         throw new IllegalArgumentException("\"" + key + "\" must be a string in quotes, or a whole number");
+    }
+
+    private List<String> patterns(String key) {
+        Object value = table.getOrDefault(key, List.of());
+        if (value instanceof String pattern) return List.of(pattern);
+        if (value instanceof List<?> items && items.stream().allMatch(String.class::isInstance))
+            return items.stream().map(String.class::cast).toList();
+        throw new IllegalArgumentException(
+                "\"" + key + "\" must be a list of patterns in quotes, such as [\"*.json\"]");
     }
 
     private boolean flag(String key) {

@@ -73,7 +73,12 @@ public final class PathFilter {
 
     /** The selected entries and the folders above them, in index order: exactly what a receiver creates. */
     public Iterable<TreeEntry> entriesOf(TreeIndex index) {
-        return among(index.entries(number -> !omittedFiles.get(number)));
+        if (hasNoPatterns()) return index.entries(number -> !omittedFiles.get(number));
+        // The folders above an omitted file stay, since the file may be linked into them.
+        PathFilter patterns = new PathFilter(includes, excludes, new BitSet());
+        return () -> StreamSupport.stream(patterns.among(index.entries()).spliterator(), false)
+                .filter(entry -> !(entry instanceof TreeEntry.File file && omittedFiles.get(file.number())))
+                .iterator();
     }
 
     /** Applies the patterns in the same way to entries that are in index order. */
@@ -100,6 +105,16 @@ public final class PathFilter {
         if (selectsAll()) return ChunkSet.all(layout.chunkCount());
         ChunkSet chunks = ChunkSet.none(layout.chunkCount());
         filesOf(index).flatMap(file -> BodyRange.chunksOf(index.body(), file)).forEach(chunks::add);
+        return chunks;
+    }
+
+    /** The chunks that lie wholly within the selected files, and that a receiver can therefore serve. */
+    public ChunkSet chunksWithin(TreeIndex index) {
+        ChunkSet chunks = chunksOf(index);
+        if (selectsAll()) return chunks;
+        for (TreeEntry.File file : index.files()) {
+            if (!selects(file)) BodyRange.chunksOf(index.body(), file).forEach(chunks::remove);
+        }
         return chunks;
     }
 

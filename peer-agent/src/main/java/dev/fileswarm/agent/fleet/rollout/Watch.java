@@ -55,6 +55,8 @@ final class Watch {
     private final Set<String> warnedCodes = new HashSet<>();
     private @Nullable RolloutSnapshot last;
     private long listedNanos;
+    private int examinedForParts;
+    private boolean hasWarnedOfParts;
 
     Watch(
             Rollouts rollouts,
@@ -285,6 +287,7 @@ final class Watch {
                         version + " was superseded before another machine had it, and may not be available later");
                 return new WatchResult.Reached();
             }
+            warnOfParts();
             if (source.problemWith(version).isEmpty()) continue;
             Rollout rollout = readRollout().orElse(null);
             if (rollout == null || rollout.counter() != request.counter()) continue;
@@ -292,6 +295,21 @@ final class Watch {
             if (stalled.isPresent()) return stalled.get();
         } while (poller.awaitPoll(request.copies()) || extendForDownloads());
         return new WatchResult.TooFewCopies(copies);
+    }
+
+    /** Says once why subscribers that have the version add no copy. Reads the list only when their number has changed. */
+    private void warnOfParts() throws IOException {
+        Rollout rollout = hasWarnedOfParts ? null : readRollout().orElse(null);
+        if (rollout == null || rollout.counter() != request.counter()) return;
+        int finished = rollout.counts().live() + rollout.counts().staged();
+        if (finished == examinedForParts) return;
+        examinedForParts = finished;
+        List<Subscriber> partial =
+                readSubscribers(rollout).map(RolloutSnapshot::withPart).orElse(List.of());
+        if (partial.isEmpty()) return;
+        hasWarnedOfParts = true;
+        listener.warning("only a part of v" + request.version() + " is kept on " + RolloutSnapshot.names(partial)
+                + ", which is no complete copy; waiting for an archive, or a machine without --include and --exclude");
     }
 
     /** Subscribers may be fetching their copies from other machines. Returns whether the wait goes on. */

@@ -49,6 +49,9 @@ public record SubscriptionList(
     /** Releases before 0.6.0 refuse this format, and so drop no startup check. */
     private static final int FORMAT_WITH_STARTUP_CHECKS = 4;
 
+    /** Releases before 0.7.0 refuse this format. They would download what the patterns leave out. */
+    private static final int FORMAT_WITH_PATTERNS = 5;
+
     /** Releases before 0.4.0 ignore {@code archives}, and would follow one in {@code subscriptions} as a subscriber. */
     private record Contents(
             int format,
@@ -72,6 +75,7 @@ public record SubscriptionList(
         }
 
         private static int formatOf(List<Subscription> all) {
+            if (all.stream().anyMatch(one -> one.paths().hasPatterns())) return FORMAT_WITH_PATTERNS;
             if (all.stream().anyMatch(one -> one.workload().hasStartupCheck())) return FORMAT_WITH_STARTUP_CHECKS;
             if (all.stream().anyMatch(one -> one.pinsVersion() || one.workload().check() != null))
                 return FORMAT_WITH_PINS_OR_CHECKS;
@@ -90,7 +94,7 @@ public record SubscriptionList(
         String problem;
         try {
             Contents contents = StoredJson.read(file, Contents.class);
-            if (contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_STARTUP_CHECKS)
+            if (contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_PATTERNS)
                 return new SubscriptionList(
                         configured,
                         supervised,

@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * supervised/ID/             one for each subscribed folder; locked by the command
  * supervised/ID/active.json  the subscription, written by the agent
+ * supervised/ID/part.json    in its place if it has patterns, which an agent before 0.7.0 would ignore
  * supervised/ID/ended.json   the same, after it has ended
  * supervised/ID/current      the command's link to the version of its server
  * </pre>
@@ -35,6 +36,7 @@ public record SupervisorLease(Path path) {
 
     private static final Logger log = LoggerFactory.getLogger(SupervisorLease.class);
     private static final String ACTIVE = "active.json";
+    private static final String ACTIVE_PART = "part.json";
     private static final String ENDED = "ended.json";
 
     public static SupervisorLease of(Path home, Subscription subscription) {
@@ -46,7 +48,8 @@ public record SupervisorLease(Path path) {
     static List<Subscription> activeIn(Path home) throws IOException {
         if (!Files.isDirectory(HomeFile.SUPERVISED.in(home))) return List.of();
         try (Stream<Path> leases = Files.list(HomeFile.SUPERVISED.in(home))) {
-            return leases.flatMap(lease -> read(lease.resolve(ACTIVE)).stream()).toList();
+            return leases.flatMap(lease -> read(new SupervisorLease(lease).active()).stream())
+                    .toList();
         }
     }
 
@@ -67,9 +70,10 @@ public record SupervisorLease(Path path) {
 
     /** Records the subscription, and returns whether its commands differ from those of the last one. */
     boolean begin(Subscription next) throws IOException {
-        Subscription last =
-                read(path.resolve(ACTIVE)).or(() -> read(path.resolve(ENDED))).orElse(null);
-        StoredJson.write(path.resolve(ACTIVE), next);
+        Subscription last = read(active()).or(() -> read(path.resolve(ENDED))).orElse(null);
+        boolean isPart = next.paths().hasPatterns();
+        Files.deleteIfExists(path.resolve(isPart ? ACTIVE : ACTIVE_PART));
+        StoredJson.write(path.resolve(isPart ? ACTIVE_PART : ACTIVE), next);
         return last == null
                 || !Objects.equals(last.workload().onUpdate(), next.workload().onUpdate())
                 || !Objects.equals(last.workload().check(), next.workload().check())
@@ -77,7 +81,11 @@ public record SupervisorLease(Path path) {
     }
 
     void end() throws IOException {
-        Files.move(path.resolve(ACTIVE), path.resolve(ENDED), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(active(), path.resolve(ENDED), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path active() {
+        return Files.exists(path.resolve(ACTIVE)) ? path.resolve(ACTIVE) : path.resolve(ACTIVE_PART);
     }
 
     private static Optional<Subscription> read(Path file) {

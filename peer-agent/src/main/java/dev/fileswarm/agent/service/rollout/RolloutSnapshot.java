@@ -65,6 +65,13 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
                 .toList();
     }
 
+    /** The subscribers that have staged the version, but keep only some of its files. */
+    public List<Subscriber> withPart() {
+        return Stream.concat(in(Standing.LIVE).stream(), in(Standing.STAGED).stream())
+                .filter(one -> one.bytesTotal() != null && one.bytesTotal() < rollout.size())
+                .toList();
+    }
+
     /** The subscribers that have failed, or are unhealthy on this version. Trouble on another version is not its fault. */
     public List<Subscriber> failures() {
         return subscribers.stream()

@@ -18,7 +18,13 @@ public sealed interface Subscription {
     Duration DEFAULT_HOOK_TIMEOUT = Duration.ofMinutes(5);
 
     /** Keeps a folder at the version that a tag points to, or at one pinned version. */
-    record Live(String reference, String folder, StorageOptions storage, WorkloadOptions workload, boolean attachable)
+    record Live(
+            String reference,
+            String folder,
+            StorageOptions storage,
+            WorkloadOptions workload,
+            boolean attachable,
+            PathSelection paths)
             implements Subscription {
         public Live {
             TagPattern pattern = TagPattern.parse(reference);
@@ -30,7 +36,11 @@ public sealed interface Subscription {
         }
 
         public Live asAttachable() {
-            return new Live(reference, folder, storage, workload, /* attachable= */ true);
+            return new Live(reference, folder, storage, workload, /* attachable= */ true, paths);
+        }
+
+        public Live selecting(PathSelection selected) {
+            return new Live(reference, folder, storage, workload, attachable, selected);
         }
     }
 
@@ -53,6 +63,11 @@ public sealed interface Subscription {
         public boolean attachable() {
             return false;
         }
+
+        @Override
+        public PathSelection paths() {
+            return PathSelection.ALL;
+        }
     }
 
     /** A subscription with the default settings, and no hook. */
@@ -61,7 +76,7 @@ public sealed interface Subscription {
     }
 
     static Live of(String reference, String folder, StorageOptions storage, WorkloadOptions workload) {
-        return new Live(reference, folder, storage, workload, /* attachable= */ false);
+        return new Live(reference, folder, storage, workload, /* attachable= */ false, PathSelection.ALL);
     }
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -93,6 +108,9 @@ public sealed interface Subscription {
     /** Whether other programs can attach to the folder, to hold a version and to judge a switch. */
     boolean attachable();
 
+    /** The part of each version that is kept. */
+    PathSelection paths();
+
     default boolean archive() {
         return this instanceof Archive;
     }
@@ -101,7 +119,7 @@ public sealed interface Subscription {
     default Subscription forAttachedServer() {
         WorkloadOptions onlyTimeout =
                 new WorkloadOptions(null, null, null, workload().timeoutSeconds());
-        return new Live(reference(), folder(), storage(), onlyTimeout, /* attachable= */ true);
+        return new Live(reference(), folder(), storage(), onlyTimeout, /* attachable= */ true, paths());
     }
 
     /** Whether the subscription has a health of its own. */

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.service.subscription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,10 @@ public record SubscriptionFields(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ServerCommand server,
 
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean noHardLinks) {
+        boolean noHardLinks,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> include,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> exclude) {
 
     static SubscriptionFields of(Subscription subscription) {
         StorageOptions storage = subscription.storage();
@@ -44,7 +48,9 @@ public record SubscriptionFields(
                 subscription.attachable(),
                 workload.check(),
                 workload.server(),
-                storage.noHardLinks());
+                storage.noHardLinks(),
+                subscription.paths().include(),
+                subscription.paths().exclude());
     }
 
     /**
@@ -57,7 +63,11 @@ public record SubscriptionFields(
             throw new IllegalArgumentException("a reference and a folder are needed");
         StorageOptions storage = new StorageOptions(keep, maxBytes, outsideLinks, noHardLinks);
         WorkloadOptions workload = new WorkloadOptions(onUpdate, check, server, hookTimeoutSeconds);
-        if (!archive) return new Subscription.Live(reference, folder, storage, workload, attachable);
+        PathSelection paths = new PathSelection(include, exclude);
+        if (!archive) return new Subscription.Live(reference, folder, storage, workload, attachable, paths);
+        if (paths.hasPatterns())
+            throw new IllegalArgumentException(
+                    "an archive keeps complete copies, so it cannot include or exclude paths");
         if (onUpdate != null)
             throw new IllegalArgumentException("an archive uses no version, so it cannot have a hook");
         if (workload.monitorsHealth())

@@ -16,6 +16,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.WorkloadOptions;
@@ -188,6 +189,17 @@ class OtherVersionTest {
         assertThatThrownBy(() -> clientOf(4).subscriptions().subscribe(checked))
                 .satisfies(OtherVersionTest::tellsOfAnotherVersion)
                 .hasMessageContaining("an earlier release");
+    }
+
+    @Test
+    void an_agent_of_0_6_0_gets_no_patterns() {
+        answer = LocalCalls.answer(_ -> List.of());
+        var part = Subscription.of("anna/model", "/srv").selecting(new PathSelection(List.of("a"), List.of()));
+
+        assertThatThrownBy(() -> clientOf(5).subscriptions().subscribe(part))
+                .satisfies(OtherVersionTest::tellsOfAnotherVersion);
+        assertThatThrownBy(() -> clientOf(5).subscriptions().beginSupervised(part))
+                .satisfies(OtherVersionTest::tellsOfAnotherVersion);
     }
 
     private static void tellsOfAnotherVersion(Throwable failure) {

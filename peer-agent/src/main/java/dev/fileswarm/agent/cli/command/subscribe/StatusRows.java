@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.ReasonLines;
@@ -8,6 +9,7 @@ import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.subscription.Attachment;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
 import dev.fileswarm.agent.service.subscription.SubscriberProgress;
 import dev.fileswarm.agent.service.subscription.Subscription;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,10 @@ final class StatusRows {
         if (check != null && check.startup() != null) fields.put("startupCheck", check.startup());
         if (server != null) fields.put("run", server.command());
         status.health().ifPresent(health -> fields.put("health", RecordFields.of(health)));
+        if (subscription.paths().hasPatterns()) {
+            fields.put("include", subscription.paths().include());
+            fields.put("exclude", subscription.paths().exclude());
+        }
         if (subscription.pinsVersion()) fields.put("pinned", true);
         if (subscription.archive()) {
             fields.put("archive", true);
@@ -71,6 +78,7 @@ final class StatusRows {
     /** The lines that explain a status below the table. */
     static List<Advice> notes(SubscriptionStatus status, Output output) {
         List<Advice> notes = new ArrayList<>();
+        describePart(status.subscription()).map(Advice::of).ifPresent(notes::add);
         status.progress()
                 .activity()
                 .ifPresent(activity -> notes.add(Advice.of(status.artifact() + ": " + ProgressText.of(activity))));
@@ -99,6 +107,17 @@ final class StatusRows {
                     + (status.subscription().workload().server() == null ? " in config.toml" : " with --run")
                     + " hides the stored subscription to " + hidden.reference() + " in " + hidden.folder()));
         return notes;
+    }
+
+    /** Empty for a subscription to whole versions. */
+    static Optional<String> describePart(Subscription subscription) {
+        PathSelection paths = subscription.paths();
+        if (!paths.hasPatterns()) return Optional.empty();
+        List<String> options = new ArrayList<>();
+        paths.include().forEach(pattern -> options.add("--include " + ShellWord.of(pattern)));
+        paths.exclude().forEach(pattern -> options.add("--exclude " + ShellWord.of(pattern)));
+        return Optional.of(
+                "this machine keeps only a part of " + subscription.reference() + ": " + String.join(" ", options));
     }
 
     /** Such as {@code v7}, or {@code v6 -> v7} during an update. */

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Arguments;
+import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
@@ -58,6 +59,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  fileswarm subscribe anna/model --into /srv/model --wait",
+            "  fileswarm subscribe anna/data --into data --include train/",
             "  fileswarm subscribe anna/model --into model --run 'vllm serve current'",
             "  fileswarm subscribe anna/app:stable --into app --on-update ./restart.sh",
             "  fileswarm subscribe anna/model:v7 --into /srv/model --wait",
@@ -69,7 +71,7 @@ import picocli.CommandLine.Spec;
         options = "--run --check --startup-check --on-update --ready-port")
 @OptionGroup(title = "Time limits of the server", options = "--hook-timeout --check-timeout --drain --stop-timeout")
 @OptionGroup(title = "Use the folder in other ways", options = "--attachable --archive")
-@OptionGroup(title = "Limit what is stored", options = "--max-size --outside-links --no-hard-links")
+@OptionGroup(title = "Limit what is stored", options = "--include --exclude --max-size --outside-links --no-hard-links")
 @OptionGroup(title = "Run the agent in this process", options = "--foreground --port-range --limit-up --limit-down")
 public final class SubscribeCommand extends AgentCommand implements WritesFolder, HasTargetVolume {
     private static final List<String> FOREGROUND_OPTIONS =
@@ -106,6 +108,9 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
             names = "--attachable",
             description = "Let pods and other accounts attach to DIR, to hold a version and run their own hooks.")
     boolean attachable;
+
+    @Mixin
+    PathPatterns patterns = new PathPatterns();
 
     @Option(names = "--max-size", paramLabel = "SIZE", description = "Refuse versions larger than this.")
     @Nullable
@@ -209,6 +214,7 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
 
         if (subscription.pinsVersion())
             output().note("the folder is pinned, and takes no part in rollouts until you subscribe to a tag");
+        StatusRows.describePart(subscription).ifPresent(output()::note);
         if (onUpdate != null)
             HookAdvice.of(onUpdate, surroundings().environment()).ifPresent(output()::warn);
         LiveWait wait = new LiveWait(subscriptions, subscription, output());
@@ -304,7 +310,9 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
                             attachable,
                             serving.check(),
                             serving.server(readyPort != null, output().isJson()),
-                            noHardLinks)
+                            noHardLinks,
+                            patterns.include(),
+                            patterns.exclude())
                     .parse();
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import java.io.IOException;
@@ -41,12 +42,13 @@ public final class LinkPlan {
      *
      * @param base the root of the other copy, which is of the same kind: a folder or a single file
      */
-    public static LinkPlan make(TreeIndex index, Path base, BaseFiles former, HardLinkPolicy policy)
+    public static LinkPlan make(
+            TreeIndex index, PathFilter selected, Path base, BaseFiles former, HardLinkPolicy policy)
             throws IOException {
         Predicate<String> isForbidden = policy.forbiddenIn(index).or(policy.forbiddenIn(former.index()));
         LinkPlan plan = new LinkPlan(base, new KeptFiles(index, base, former), index.fileCount());
         ParallelMap.<EntryPair, Optional<FileStatus>, IOException>run(
-                EntryPair.of(former.index().entries(), index.entries()),
+                EntryPair.of(former.index().entries(), selected.entriesOf(index)),
                 pair -> pair.isUnchanged() && !isForbidden.test(pair.any().path())
                         ? FileStatus.find(BodyRange.locate(index, base, pair.any()))
                         : Optional.empty(),

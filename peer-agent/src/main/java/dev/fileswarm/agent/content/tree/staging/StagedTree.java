@@ -194,7 +194,7 @@ public final class StagedTree implements PartData {
         plan = update;
         umask = mask;
         startSync();
-        ChunkSet chunks = needed.chunksOf(index);
+        ChunkSet chunks = untouched.neededChunks(selection.filter(index), index);
         if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
         try {
             BodyCheck.verify(index, staging.content(), blockHashes, written, body.proven(), progress);

@@ -2,6 +2,8 @@ package dev.fileswarm.agent.content.tree.staging;
 
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +34,14 @@ public record UntouchedFiles(
     /** Narrows a selection to the files that the download writes. */
     public PathFilter written(PathFilter selected) {
         return needed(selected).without(kept);
+    }
+
+    /** The chunks that the download verifies. With patterns, it does not fetch the unselected neighbours of kept files again. */
+    public ChunkSet neededChunks(PathFilter selected, TreeIndex index) {
+        if (selected.hasNoPatterns()) return needed(selected).chunksOf(index);
+        ChunkSet chunks = needed(selected).chunksWithin(index);
+        chunks.addAll(written(selected).chunksOf(index));
+        return chunks;
     }
 
     void save(Path file) throws IOException {

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.VersionProof;
@@ -152,6 +153,7 @@ public final class Inventory {
         VersionMetadata metadata = VersionMetadata.of(folder.path(), version.number());
         try {
             TreeIndexes.Cached cached = trees.indexes().takeFrom(signed, metadata.index(), metadata.cutList());
+            if (version.part() != null) return false; // only a whole body can be verified without a source
             if (rejected.contains(version) || !hash(signed, folder.rootOf(version), cached)) return false;
             if (isServed(folder, version)) return true;
             rejected.add(version);
@@ -164,7 +166,7 @@ public final class Inventory {
     /** Reads the files once, and serves them if they have the body's id. Returns false if they were not worth reading. */
     private boolean hash(ArtifactVersion signed, Path root, TreeIndexes.Cached cached)
             throws IOException, InterruptedException {
-        try (VersionFiles files = VersionFiles.unrecorded(cached.index(), root, contents)) {
+        try (VersionFiles files = VersionFiles.unrecorded(cached.index(), PathSelection.ALL, root, contents)) {
             if (!subscription.storage().outsideLinks()
                     && files.index().firstOutsideLink().isPresent()) return false;
             if (!files.looksWhole()) return false;
@@ -195,7 +197,7 @@ public final class Inventory {
         if (!VersionFiles.exist(folder, version)
                 || isWithdrawn(folder, version)
                 || !metadata.hasIndexOf(version.tree())) return null;
-        return VersionFiles.unrecorded(metadata.index(), folder.rootOf(version), contents);
+        return VersionFiles.unrecorded(metadata.index(), version.paths(), folder.rootOf(version), contents);
     }
 
     private boolean isServed(SubscribedFolder folder, Version version) {

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.download.FetchHandle;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus.Leftover;
 import java.io.IOException;
@@ -100,12 +101,23 @@ public final class KeptVersions {
 
     private Changes stage(ArtifactVersion wanted, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
-        requireAllowedSize(subscription, wanted);
+
         if (!subscription.archive()) SubscribedFolder.requireSymbolicLinks(folder.path());
         Optional<Version> known = known(wanted);
-        Version version = known.isPresent() ? known.get() : add(wanted, downloader);
+        PathSelection paths = folder.state().paths();
+        requireAllowedPart(wanted, known, downloader);
+        Version version = (known.isPresent() ? known.get() : add(wanted, downloader)).selecting(paths, 0);
+        boolean hasNewPatterns = folder.state().hasOtherPartOf(wanted.number());
+        if (hasNewPatterns) store.stopDownload(version);
         Changes left = complete(wanted, version, /* isLive= */ false, downloader);
         if (left.isEmpty()) {
+            if (hasNewPatterns) store.forgetOtherParts(version);
+            if (paths.hasPatterns()) {
+                try (VersionFiles files = store.filesOf(wanted, version, downloader)) {
+                    if (hasNewPatterns) files.deleteUnselected();
+                    version = version.selecting(paths, files.sizeBytes());
+                }
+            }
             store.inventory().save(folder, version, /* isDurable= */ false);
             FolderRecord staged = folder.state().with(version.in(Condition.COMPLETE));
             if (subscription.archive()) folder.save(staged);
@@ -135,6 +147,7 @@ public final class KeptVersions {
 
     /** Whether no file of a kept version is known to be missing or edited. */
     public boolean isIntact(ArtifactVersion kept) throws IOException, InterruptedException {
+        if (folder.state().hasOtherPartOf(kept.number())) return false;
         try (VersionFiles files =
                 store.filesOf(folder.state().find(kept.number()).orElseThrow())) {
             return files == null || files.changes().isEmpty();
@@ -170,6 +183,11 @@ public final class KeptVersions {
                 if (isInPlace && changes.isEmpty()) store.breakForbiddenLinks(files);
                 if (isInPlace) return restore(version, files, changes, downloader);
                 if (!changes.edited().isEmpty()) return changes;
+                if (changes.isEmpty() && version.part() != null) {
+                    store.adoptPart(wanted, version, downloader);
+                    seal(version);
+                    return changes;
+                }
             }
         }
         activity.countReceived(store.download(wanted, version, downloader).wireBytes());
@@ -236,11 +254,35 @@ public final class KeptVersions {
         lastSealed = version.number();
     }
 
-    public static void requireAllowedSize(Subscription subscription, ArtifactVersion wanted) throws AgentException {
+    /** With patterns, only the selected files count. */
+    private void requireAllowedPart(ArtifactVersion wanted, Optional<Version> known, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        PathSelection paths = folder.state().paths();
         Long maxBytes = subscription.storage().maxBytes();
-        if (maxBytes == null || wanted.size() <= maxBytes) return;
+        if (!paths.hasPatterns() || maxBytes == null || wanted.size() <= maxBytes) {
+            requireAllowedSize(subscription, wanted);
+            return;
+        }
+        if (known.isPresent())
+            store.inventory().adopt(folder, known.get(), wanted); // the folder may have the only index
+        try (TreeIndex index = TreeIndex.open(store.indexOf(wanted, downloader.options(), downloader))) {
+            requireAllowedSize(
+                    subscription,
+                    "the selected part of " + wanted.reference(),
+                    paths.filter().bytesOf(index));
+        }
+    }
+
+    public static void requireAllowedSize(Subscription subscription, ArtifactVersion wanted) throws AgentException {
+        requireAllowedSize(subscription, wanted.reference(), wanted.size());
+    }
+
+    private static void requireAllowedSize(Subscription subscription, String name, long sizeBytes)
+            throws AgentException {
+        Long maxBytes = subscription.storage().maxBytes();
+        if (maxBytes == null || sizeBytes <= maxBytes) return;
         throw ErrorCode.TREE_TOO_LARGE.exception(
-                wanted.reference() + " has " + PlainFiles.size(wanted.size()) + ", and this machine accepts at most "
+                name + " has " + PlainFiles.size(sizeBytes) + ", and this machine accepts at most "
                         + PlainFiles.size(maxBytes),
                 "raise --max-size on this machine");
     }
@@ -266,12 +308,14 @@ public final class KeptVersions {
             }
         }
         Version version = new Version(
-                wanted.number(),
-                wanted.tree(),
-                wanted.body(),
-                file,
-                Condition.INCOMPLETE,
-                wanted.scope().toStored());
+                        wanted.number(),
+                        wanted.tree(),
+                        wanted.body(),
+                        file,
+                        Condition.INCOMPLETE,
+                        wanted.scope().toStored(),
+                        null)
+                .selecting(folder.state().paths(), 0);
         folder.save(folder.state().with(version));
         return version;
     }

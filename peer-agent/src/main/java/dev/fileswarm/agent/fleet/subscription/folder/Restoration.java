@@ -11,6 +11,7 @@ import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Version;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ final class Restoration implements AutoCloseable {
         if (missing.isEmpty()) return;
         for (ArtifactVersion source : store.sourcesFor(version)) {
             try {
-                if (!missing.isEmpty()) fetchFrom(source, downloader);
+                if (!missing.isEmpty()) fetchFrom(source, version.paths(), downloader);
             } catch (AgentException e) {
                 if (e.is(ErrorCode.DISK_FULL) || e.is(ErrorCode.AGENT_ENDING)) throw e;
                 log.info("nothing is restored from {}: {}", source.reference(), e.getMessage());
@@ -77,7 +78,7 @@ final class Restoration implements AutoCloseable {
         }
     }
 
-    private void fetchFrom(ArtifactVersion source, KeptVersions.Downloader downloader)
+    private void fetchFrom(ArtifactVersion source, PathSelection selected, KeptVersions.Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         List<String> paths = new ArrayList<>();
         try (TreeIndex index = TreeIndex.open(store.indexOf(source, VersionStore.IMPATIENT, downloader))) {
@@ -86,7 +87,7 @@ final class Restoration implements AutoCloseable {
             }
         }
         if (paths.isEmpty()) return;
-        try (VersionFiles part = store.downloadPart(source, paths, downloader)) {
+        try (VersionFiles part = store.downloadPart(source, paths, selected, downloader)) {
             takeFrom(part);
         } finally {
             store.discardPart();

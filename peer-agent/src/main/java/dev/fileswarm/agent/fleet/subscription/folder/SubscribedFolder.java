@@ -194,7 +194,7 @@ public final class SubscribedFolder implements AutoCloseable {
         String problem;
         try {
             FolderRecord state = StoredJson.read(file, FolderRecord.class);
-            if (state.format() == FolderRecord.FORMAT) return Optional.of(state);
+            if (FolderRecord.isKnown(state.format())) return Optional.of(state);
             problem = " is of another release";
         } catch (StoredJson.DamagedException e) {
             problem = " is damaged";
@@ -223,7 +223,7 @@ public final class SubscribedFolder implements AutoCloseable {
     }
 
     /** Leaves a change to the next {@link #save} or to {@link #close}. Only for what a later pass can find out again. */
-    void saveLater(FolderRecord next) {
+    public void saveLater(FolderRecord next) {
         state = next;
     }
 

@@ -32,6 +32,7 @@ public final class VersionDownloader implements KeptVersions.Downloader {
     private final StepMeter steps = new StepMeter(System::nanoTime);
     private volatile long advancedNanos;
     private volatile long doneBytes;
+    private volatile long totalBytes;
 
     /**
      * Prepares the downloads of a version.
@@ -40,6 +41,7 @@ public final class VersionDownloader implements KeptVersions.Downloader {
      */
     public VersionDownloader(ArtifactVersion version, Activity activity, Semaphore slots, FetchOptions options) {
         this.version = version;
+        this.totalBytes = version.size();
         this.activity = activity;
         this.slots = slots;
         this.options = options;
@@ -95,6 +97,7 @@ public final class VersionDownloader implements KeptVersions.Downloader {
         if (!(event instanceof AgentEvent.Progress progress)) return;
         if (progress.bytes() != doneBytes) advancedNanos = System.nanoTime();
         doneBytes = progress.bytes();
+        if (progress.totalBytes() > 0) totalBytes = Math.min(progress.totalBytes(), version.size());
         if (isStalled()) releaseSlot();
         if (progress.waitingFor() != null && isStalled()) show(State.WAITING, 0, progress.waitingFor());
         else show(State.DOWNLOADING, progress.bytesPerSecond(), null);
@@ -106,7 +109,7 @@ public final class VersionDownloader implements KeptVersions.Downloader {
 
     /** The body is slightly larger than the files, because of its padding. */
     private void show(State state, long bytesPerSecond, @Nullable String reason) {
-        long shownBytes = Math.min(doneBytes, version.size());
-        activity.showDownload(new SubscriberProgress(state, shownBytes, version.size(), bytesPerSecond, 0, reason));
+        long shownBytes = Math.min(doneBytes, totalBytes);
+        activity.showDownload(new SubscriberProgress(state, shownBytes, totalBytes, bytesPerSecond, 0, reason));
     }
 }

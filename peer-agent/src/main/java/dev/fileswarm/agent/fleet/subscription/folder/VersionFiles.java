@@ -5,12 +5,15 @@ import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
+import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -22,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the files of a downloaded version with its index, and works on the unchanged ones. Follows no symbolic link. */
@@ -36,6 +40,7 @@ final class VersionFiles implements AutoCloseable {
             @Nullable FileStatus own, @Nullable FileStatus former) {}
 
     private final TreeIndex index;
+    private final PathFilter selected;
     private final Path root;
     private final Volume volume;
     private final ContentCheck contents;
@@ -43,8 +48,10 @@ final class VersionFiles implements AutoCloseable {
     /** The record from which the copy is seeded. Files that it vouches for are not hashed. */
     private final @Nullable LeasedCopy record;
 
-    private VersionFiles(TreeIndex index, Path root, ContentCheck contents, @Nullable LeasedCopy record) {
+    private VersionFiles(
+            TreeIndex index, PathSelection paths, Path root, ContentCheck contents, @Nullable LeasedCopy record) {
         this.index = index;
+        this.selected = paths.filter();
         this.root = root;
         this.volume = new Volume(root.resolveSibling("."));
         this.contents = contents;
@@ -56,7 +63,7 @@ final class VersionFiles implements AutoCloseable {
             HeldTrees held, SubscribedFolder folder, FolderRecord.Version version, ContentCheck contents)
             throws IOException {
         return copyOf(held, folder, version)
-                .map(copy -> new VersionFiles(copy.index(), folder.rootOf(version), contents, copy))
+                .map(copy -> new VersionFiles(copy.index(), version.paths(), folder.rootOf(version), contents, copy))
                 .orElse(null);
     }
 
@@ -64,7 +71,13 @@ final class VersionFiles implements AutoCloseable {
     static Optional<LeasedCopy> copyOf(HeldTrees held, SubscribedFolder folder, FolderRecord.Version version)
             throws IOException {
         if (!exist(folder, version)) return Optional.empty();
-        return held.subscribedAt(folder.rootOf(version), copy -> copy.tree().equals(version.tree()));
+        return held.subscribedAt(folder.rootOf(version), copy -> describes(copy, version));
+    }
+
+    static boolean describes(TreeCopy copy, FolderRecord.Version version) {
+        return copy.tree().equals(version.tree())
+                && copy.include().equals(version.paths().include())
+                && copy.exclude().equals(version.paths().exclude());
     }
 
     /** Whether the root of a version is there, and no link has replaced it. */
@@ -76,8 +89,9 @@ final class VersionFiles implements AutoCloseable {
     }
 
     /** Judges every file by its hash. */
-    static VersionFiles unrecorded(Path indexFile, Path root, ContentCheck contents) throws IOException {
-        return new VersionFiles(TreeIndex.open(indexFile), root, contents, null);
+    static VersionFiles unrecorded(Path indexFile, PathSelection paths, Path root, ContentCheck contents)
+            throws IOException {
+        return new VersionFiles(TreeIndex.open(indexFile), paths, root, contents, null);
     }
 
     Path locate(TreeEntry entry) {
@@ -86,6 +100,15 @@ final class VersionFiles implements AutoCloseable {
 
     TreeIndex index() {
         return index;
+    }
+
+    /** The entries that the folder should have. */
+    Iterable<TreeEntry> entries() {
+        return selected.entriesOf(index);
+    }
+
+    long sizeBytes() {
+        return selected.bytesOf(index);
     }
 
     /** Whether every entry is intact as far as its status tells. Reads no file. */
@@ -107,7 +130,7 @@ final class VersionFiles implements AutoCloseable {
     Changes changes() throws IOException, InterruptedException {
         Walk walk = new Walk();
         ParallelMap.run(
-                index.entries(),
+                entries(),
                 entry -> FileStatus.find(locate(entry)),
                 (entry, status) -> walk.visit(entry, status.orElse(null)));
         return walk.changes;
@@ -121,7 +144,7 @@ final class VersionFiles implements AutoCloseable {
      */
     Changes seal(@Nullable Path former) throws IOException, InterruptedException {
         Walk walk = new Walk();
-        ParallelMap.run(index.entries(), entry -> statusesOf(entry, former), (entry, found) -> {
+        ParallelMap.run(entries(), entry -> statusesOf(entry, former), (entry, found) -> {
             FileStatus intact = walk.visit(entry, found.own());
             if (intact == null || entry instanceof TreeEntry.Link) return;
             Modes.seal(locate(entry), intact);
@@ -142,19 +165,34 @@ final class VersionFiles implements AutoCloseable {
 
     /** Deletes the unchanged entries and Python's caches. Files that were added or edited stay, with the folders above them. */
     void delete() throws IOException, InterruptedException {
-        Deque<Path> folders = new ArrayDeque<>();
         try (Modes.Unlocked unlocked = new Modes.Unlocked()) {
-            forEachIntact((entry, path) -> {
-                unlocked.parentOf(path);
-                if (entry instanceof TreeEntry.Folder) folders.push(path);
-                else Files.delete(path);
-            });
-            for (Path folder : folders) {
+            for (Path folder : deleteFiles(_ -> true, unlocked)) {
                 deleteCaches(folder, unlocked);
                 deleteIfEmpty(folder);
             }
             deleteCaches(index.isSingleFile() ? Objects.requireNonNull(root.getParent()) : root, unlocked);
         }
+    }
+
+    /** Deletes the unchanged entries that only earlier patterns have selected. */
+    void deleteUnselected() throws IOException, InterruptedException {
+        if (selected.selectsAll()) return;
+        try (Modes.Unlocked unlocked = new Modes.Unlocked()) {
+            for (Path folder : deleteFiles(entry -> !selected.selects(entry), unlocked)) deleteIfEmpty(folder);
+        }
+    }
+
+    /** Deletes the unchanged files and links among some entries, and returns the folders among them, innermost first. */
+    private Deque<Path> deleteFiles(Predicate<TreeEntry> isUnwanted, Modes.Unlocked unlocked)
+            throws IOException, InterruptedException {
+        Deque<Path> folders = new ArrayDeque<>();
+        forEachIntact((entry, path) -> {
+            if (!isUnwanted.test(entry)) return;
+            unlocked.parentOf(path);
+            if (entry instanceof TreeEntry.Folder) folders.push(path);
+            else Files.delete(path);
+        });
+        return folders;
     }
 
     private static void deleteCaches(Path folder, Modes.Unlocked unlocked) throws IOException {
@@ -174,7 +212,7 @@ final class VersionFiles implements AutoCloseable {
         }
     }
 
-    /** Examines each entry just before its visit, since the visitor may delete or copy it. */
+    /** Examines each entry, selected or not, just before its visit, since the visitor may delete or copy it. */
     void forEachIntact(Visitor visitor) throws IOException, InterruptedException {
         Walk walk = new Walk();
         for (TreeEntry entry : index.entries()) {

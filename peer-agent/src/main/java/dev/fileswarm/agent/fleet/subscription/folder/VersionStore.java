@@ -22,6 +22,7 @@ import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.KeptFileDamagedException;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.sharing.artifact.VersionLookup;
 import dev.fileswarm.agent.tracker.presence.Announcer;
@@ -53,7 +54,7 @@ public final class VersionStore {
     private static final int MAX_LISTED_VERSIONS = 100;
     private static final int MAX_SOURCES = 6;
 
-    /** Each pattern is matched against each path. For more files than this, the whole version is fetched. */
+    /** Each pattern is matched against each path. For more files than this, all selected files are fetched. */
     private static final int MAX_PATTERNS = 500;
 
     private final SubscribedFolder folder;
@@ -62,6 +63,9 @@ public final class VersionStore {
     private final VersionLookup lookup;
     private final ContentCheck contents;
     private final Inventory inventory;
+
+    /** The version for which {@link #adoptPart} has found no source, so that one pass waits only once. */
+    private long unadoptedNumber;
 
     public VersionStore(
             SubscribedFolder folder,
@@ -91,8 +95,8 @@ public final class VersionStore {
     void breakForbiddenLinks(VersionFiles files) throws IOException {
         Predicate<String> isForbidden = hardLinkPolicy().forbiddenIn(files.index());
         try (Modes.Unlocked unlocked = new Modes.Unlocked()) {
-            for (TreeEntry.File file : files.index().files()) {
-                if (!isForbidden.test(file.path())) continue;
+            for (TreeEntry entry : files.entries()) {
+                if (!(entry instanceof TreeEntry.File file) || !isForbidden.test(file.path())) continue;
                 Path path = files.locate(file);
                 if ((int) Files.getAttribute(path, "unix:nlink", LinkOption.NOFOLLOW_LINKS) <= 1) continue;
                 unlocked.parentOf(path);
@@ -133,11 +137,18 @@ public final class VersionStore {
         return VersionFiles.recorded(trees.held(), folder, version, contents);
     }
 
+    /** The files of a version that is on disk, with or without a record. */
+    VersionFiles filesOf(ArtifactVersion wanted, Version version, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        VersionFiles recorded = filesOf(version);
+        return recorded != null ? recorded : unrecordedFilesOf(wanted, version, downloader);
+    }
+
     /** For a version that is on disk without a record. */
     VersionFiles unrecordedFilesOf(ArtifactVersion wanted, Version version, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         return VersionFiles.unrecorded(
-                indexOf(wanted, downloader.options(), downloader), folder.rootOf(version), contents);
+                indexOf(wanted, downloader.options(), downloader), version.paths(), folder.rootOf(version), contents);
     }
 
     /** Fetches the index of a version, and returns its file. */
@@ -169,7 +180,8 @@ public final class VersionStore {
     private FetchReport download(ArtifactVersion wanted, Version version, Optional<Version> base, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         String basePath = base.map(other -> folder.rootOf(other).toString()).orElse(null);
-        TreeRequest tree = tree(wanted, List.of()).withHardLinks(new TreeRequest.HardLinks(basePath, hardLinkPolicy()));
+        TreeRequest tree =
+                tree(wanted, version.paths()).withHardLinks(new TreeRequest.HardLinks(basePath, hardLinkPolicy()));
         FetchRequest request = request(wanted, tree, folder.rootOf(version), downloader.options());
         try (VersionFiles recorded = base.isEmpty() ? null : filesOf(base.get())) {
             if (basePath != null && recorded == null) request = request.withReuse(List.of(basePath));
@@ -180,6 +192,26 @@ public final class VersionStore {
             if (e.is(ErrorCode.DISK_FULL)) discardPartialData(version); // the machine's own programs need the room
             throw e;
         }
+    }
+
+    /** Serves a part that is intact on disk. That takes the hashes of the version's chunks, so it stays unserved without a source. */
+    void adoptPart(ArtifactVersion wanted, Version version, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        if (version.number() == unadoptedNumber) return;
+        TreeRequest tree = tree(wanted, version.paths()).withHardLinks(TreeRequest.HardLinks.WITHOUT_BASE);
+        try {
+            fetch(request(wanted, tree, folder.rootOf(version), IMPATIENT), downloader);
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.NO_SOURCE)) throw e;
+            unadoptedNumber = version.number();
+            log.info("{} is not served: {}", folder.rootOf(version), e.getMessage());
+            discardPartialData(version);
+        }
+    }
+
+    /** Stops serving what earlier patterns have selected of a version. */
+    void forgetOtherParts(Version version) {
+        trees.seeder().forget(folder.rootOf(version), copy -> !VersionFiles.describes(copy, version));
     }
 
     private List<String> unfinishedSourcesFor(ArtifactVersion wanted) throws IOException {
@@ -196,7 +228,8 @@ public final class VersionStore {
         try {
             return lookup.versions(Reference.parse(folder.state().artifact()), MAX_LISTED_VERSIONS).stream()
                     .filter(other -> other.number() == version.number() || !Objects.equals(other.completeCopies(), 0))
-                    .filter(other -> subscription.storage().maxBytes() == null
+                    .filter(other -> version.part() != null
+                            || subscription.storage().maxBytes() == null
                             || other.size() <= subscription.storage().maxBytes())
                     .sorted(Comparator.comparingLong(other -> Math.abs(other.number() - version.number())))
                     .limit(MAX_SOURCES)
@@ -208,13 +241,15 @@ public final class VersionStore {
     }
 
     /** Downloads some files of a version to a private folder, where they stay until {@link #discardPart}. */
-    VersionFiles downloadPart(ArtifactVersion source, List<String> paths, Downloader downloader)
+    VersionFiles downloadPart(ArtifactVersion source, List<String> paths, PathSelection selected, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
-        List<String> patterns = paths.size() > MAX_PATTERNS || source.files() == 1
-                ? List.of()
-                : paths.stream()
-                        .map(path -> "/" + path.replaceAll("[\\\\*?\\[]", "\\\\$0"))
-                        .toList();
+        PathSelection patterns = paths.size() > MAX_PATTERNS || source.files() == 1
+                ? selected
+                : new PathSelection(
+                        paths.stream()
+                                .map(path -> "/" + path.replaceAll("[\\\\*?\\[]", "\\\\$0"))
+                                .toList(),
+                        List.of());
         fetch(
                 request(
                         source,
@@ -222,7 +257,7 @@ public final class VersionStore {
                         part(),
                         IMPATIENT),
                 downloader);
-        return VersionFiles.unrecorded(indexOf(source, IMPATIENT, downloader), part(), contents);
+        return VersionFiles.unrecorded(indexOf(source, IMPATIENT, downloader), patterns, part(), contents);
     }
 
     void discardPart() throws IOException {
@@ -236,9 +271,12 @@ public final class VersionStore {
         return folder.restoring().resolve("files");
     }
 
-    private TreeRequest tree(ArtifactVersion version, List<String> include) {
+    private TreeRequest tree(ArtifactVersion version, PathSelection paths) {
         return TreeRequest.of(
-                version, include, List.of(), subscription.storage().outsideLinks());
+                version,
+                paths.include(),
+                paths.exclude(),
+                subscription.storage().outsideLinks());
     }
 
     private static FetchRequest request(ArtifactVersion version, TreeRequest tree, Path root, FetchOptions options) {

@@ -182,7 +182,7 @@ public final class Follower extends FolderWorker {
     private SubscriberProgress progress() {
         if (refusal != null) return SubscriberProgress.failed(refusal.reason());
         Goal goal = state.goal();
-        long size = goal == null ? 0 : goal.version().size();
+        long size = goal == null ? 0 : state.selectedBytesOf(goal.version());
         Cause cause = state.status().cause();
         SubscriberProgress download = activity.progress();
         SubscriberProgress figures = switch (cause) {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription.state;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.EarlierWording;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.rollout.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param pending a switch that has begun and whose hook has not ended; null for none
  * @param judged in an attachable folder, the version of the last successful switch if a hook accepted it; otherwise null
  * @param agents null if a release before 0.5.0 has written the record
+ * @param patterns what a version must have to go live; null for all of it
  */
 public record FolderRecord(
         int format,
@@ -31,8 +33,19 @@ public record FolderRecord(
         @Nullable Switch pending,
         @Nullable Failure failure,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long judged,
-        @Nullable Agents agents) {
+        @Nullable Agents agents,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PathSelection patterns) {
     public static final int FORMAT = 1;
+
+    /** Releases before 0.7.0 refuse this format. They would take a part for a damaged version. */
+    private static final int FORMAT_WITH_PARTS = 2;
+
+    /**
+     * What a folder has of a version.
+     *
+     * @param sizeBytes of the selected files; 0 until they are complete
+     */
+    public record Part(PathSelection patterns, long sizeBytes) {}
 
     /** How much of a version is on disk. */
     public enum Condition {
@@ -47,6 +60,7 @@ public record FolderRecord(
      *
      * @param file the name of the only file of a single-file artifact; null for a folder
      * @param scopeId null for a public version
+     * @param part null if the version was staged without patterns
      */
     public record Version(
             long number,
@@ -56,9 +70,27 @@ public record FolderRecord(
             Condition condition,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String scopeId) {
+            String scopeId,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Part part) {
+        public PathSelection paths() {
+            return part == null ? PathSelection.ALL : part.patterns();
+        }
+
+        public Version selecting(PathSelection paths, long sizeBytes) {
+            return new Version(
+                    number,
+                    tree,
+                    body,
+                    file,
+                    condition,
+                    scopeId,
+                    paths.hasPatterns() ? new Part(paths, sizeBytes) : null);
+        }
+
         public Version in(Condition next) {
-            return new Version(number, tree, body, file, next, scopeId);
+            return new Version(number, tree, body, file, next, scopeId, part);
         }
     }
 
@@ -172,10 +204,30 @@ public record FolderRecord(
     public FolderRecord {
         Objects.requireNonNull(artifact);
         versions = List.copyOf(versions);
+        boolean hasParts = patterns != null || versions.stream().anyMatch(version -> version.part() != null);
+        if (isKnown(format)) format = hasParts ? FORMAT_WITH_PARTS : FORMAT;
+    }
+
+    public static boolean isKnown(int format) {
+        return format == FORMAT || format == FORMAT_WITH_PARTS;
     }
 
     public static FolderRecord empty(String artifact) {
-        return new FolderRecord(FORMAT, artifact, List.of(), null, null, null, null, Agents.NONE);
+        return new FolderRecord(FORMAT, artifact, List.of(), null, null, null, null, Agents.NONE, null);
+    }
+
+    public PathSelection paths() {
+        return Objects.requireNonNullElse(patterns, PathSelection.ALL);
+    }
+
+    public FolderRecord selecting(PathSelection paths) {
+        return new FolderRecord(
+                format, artifact, versions, live, pending, failure, judged, agents, paths.hasPatterns() ? paths : null);
+    }
+
+    /** Whether a version was staged with other patterns than the folder has now. */
+    public boolean hasOtherPartOf(long number) {
+        return find(number).filter(version -> !version.paths().equals(paths())).isPresent();
     }
 
     public Optional<Version> find(long number) {
@@ -187,17 +239,17 @@ public record FolderRecord(
         List<Version> changed = new ArrayList<>(versions);
         if (find(version.number()).isEmpty()) changed.add(version);
         changed.replaceAll(other -> other.number() == version.number() ? version : other);
-        return new FolderRecord(format, artifact, changed, live, pending, failure, judged, agents);
+        return new FolderRecord(format, artifact, changed, live, pending, failure, judged, agents, patterns);
     }
 
     public FolderRecord without(long number) {
         List<Version> rest =
                 versions.stream().filter(version -> version.number() != number).toList();
-        return new FolderRecord(format, artifact, rest, live, pending, failure, judged, agents);
+        return new FolderRecord(format, artifact, rest, live, pending, failure, judged, agents, patterns);
     }
 
     FolderRecord withJudged(@Nullable Long number) {
-        return new FolderRecord(format, artifact, versions, live, pending, failure, number, agents);
+        return new FolderRecord(format, artifact, versions, live, pending, failure, number, agents, patterns);
     }
 
     FolderRecord switching(Switch begun, Setup setup) {
@@ -209,18 +261,19 @@ public record FolderRecord(
                 begun,
                 failure,
                 judged,
-                knownAgents().switching(setup, begun));
+                knownAgents().switching(setup, begun),
+                patterns);
     }
 
     FolderRecord withoutSwitch() {
-        return new FolderRecord(format, artifact, versions, live, null, failure, judged, agents);
+        return new FolderRecord(format, artifact, versions, live, null, failure, judged, agents, patterns);
     }
 
     private FolderRecord liveAt(@Nullable Long number) {
         List<Version> byRecency = versions.stream()
                 .sorted(Comparator.comparing(version -> !Objects.equals(version.number(), number)))
                 .toList();
-        return new FolderRecord(format, artifact, byRecency, number, null, failure, judged, agents);
+        return new FolderRecord(format, artifact, byRecency, number, null, failure, judged, agents, patterns);
     }
 
     /** An archive has no live version. Its newest comes first, since the next download shares files with that one. */
@@ -235,7 +288,8 @@ public record FolderRecord(
                 null,
                 null,
                 null,
-                Agents.NONE);
+                Agents.NONE,
+                patterns);
     }
 
     /** Forgets the failure, except a fatal one: a container subscribes at each start, and would never leave its crash loop. */
@@ -249,7 +303,7 @@ public record FolderRecord(
 
     FolderRecord withAgents(UnaryOperator<Agents> change) {
         return new FolderRecord(
-                format, artifact, versions, live, pending, failure, judged, change.apply(knownAgents()));
+                format, artifact, versions, live, pending, failure, judged, change.apply(knownAgents()), patterns);
     }
 
     /** Ends the pending switch at a version, with the verdict of the agent's hooks. */
@@ -290,7 +344,7 @@ public record FolderRecord(
     }
 
     FolderRecord failed(@Nullable Failure newFailure) {
-        return new FolderRecord(format, artifact, versions, live, pending, newFailure, judged, agents);
+        return new FolderRecord(format, artifact, versions, live, pending, newFailure, judged, agents, patterns);
     }
 
     /** The versions that retention removes: all but the live one, the wanted ones, and the first {@code keep} complete ones. */

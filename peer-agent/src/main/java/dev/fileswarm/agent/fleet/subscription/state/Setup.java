@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.state;
 
 import dev.fileswarm.agent.service.subscription.HealthCheck;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.protocol.name.Reference;
@@ -29,6 +30,8 @@ public record Setup(Subscription subscription, Reference reference, String agent
         ServerCommand server = subscription.workload().server();
         if (check != null) hash = Objects.hash(hash, check.target(), check.timeoutSeconds());
         if (check != null && check.startup() != null) hash = Objects.hash(hash, check.startup());
+        PathSelection paths = subscription.paths();
+        if (paths.hasPatterns()) hash = Objects.hash(hash, paths.include(), paths.exclude());
         return server == null ? hash : Objects.hash(hash, server.command());
     }
 }

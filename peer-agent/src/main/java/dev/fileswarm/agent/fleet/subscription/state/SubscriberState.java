@@ -128,6 +128,14 @@ public record SubscriberState(
                 || !consumers.attachments().equals(former.consumers.attachments());
     }
 
+    /** The size of the folder's part of a version, by which a publisher can tell that it is no complete copy. */
+    public long selectedBytesOf(ArtifactVersion version) {
+        return record().find(version.number())
+                .map(FolderRecord.Version::part)
+                .map(FolderRecord.Part::sizeBytes)
+                .orElse(version.size());
+    }
+
     FolderRecord record() {
         return folder.record();
     }
@@ -145,9 +153,9 @@ public record SubscriberState(
         return record().versionOf(setup).isEmpty();
     }
 
-    /** Whether {@code current} is this version, and its hook has succeeded. Its files may have changed since. */
+    /** Whether {@code current} is the selected part of this version, and its hook has succeeded. Its files may have changed since. */
     boolean isLive(ArtifactVersion version) {
-        return folder.linksTo(version) && isConfirmed(version.number());
+        return folder.linksTo(version) && !record().hasOtherPartOf(version.number()) && isConfirmed(version.number());
     }
 
     /** The vitals, with what the present state adds to them. Trouble during a switch is left to that switch's verdict. */

@@ -67,6 +67,7 @@ public abstract class FolderWorker {
     private final ContentCheck contents;
     private final Inventory inventory;
     private volatile @Nullable Thread thread;
+    private volatile boolean hasSetPatterns;
     private volatile List<Leftover> leftovers = List.of();
 
     protected FolderWorker(Subscription subscription, ArtifactName name, Context context) {
@@ -164,7 +165,19 @@ public abstract class FolderWorker {
         if (subscription.pattern().name() == null) SubscribedFolder.requireOwnOrAbsent(path);
         SubscribedFolder folder = SubscribedFolder.open(path, artifact);
         context.known().remember(subscription);
+        // Of several agents, the last to start decides. Otherwise each would undo the others' work in every pass.
+        if (!hasSetPatterns || folder.state().versions().isEmpty()) setPatterns(folder);
         return folder;
+    }
+
+    private void setPatterns(SubscribedFolder folder) {
+        try {
+            folder.save(folder.state().selecting(subscription.paths()));
+            hasSetPatterns = true;
+        } catch (IOException e) {
+            log.warn("cannot record the patterns of {} yet: {}", path, e.getMessage());
+            folder.saveLater(folder.state().selecting(subscription.paths()));
+        }
     }
 
     public KeptVersions versionsIn(SubscribedFolder folder) {

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
 import dev.fileswarm.protocol.content.BlockRun;
@@ -54,8 +55,15 @@ record OwnChunks(Library library) {
     /** Returns whether the part file has its manifest, or could get it from the library. */
     boolean provideManifest(PartFile part) throws StoreException {
         if (part.manifest().isPresent()) return true;
-        ContentSource own = library.find(part.content(), part.scope()).orElse(null);
-        if (own == null || own.held().isEmpty()) return false;
+        // A part of a tree has the manifest even if it fills no chunk.
+        ContentSource own = library.find(part.content(), part.scope())
+                .filter(source -> !source.held().isEmpty())
+                .or(() -> library.holds(part.content(), part.scope()).stream()
+                        .filter(hold -> hold.reason() == Hold.Reason.TREE)
+                        .map(Hold::source)
+                        .findFirst())
+                .orElse(null);
+        if (own == null) return false;
         try {
             byte[] hashes = own.chunkHashes(0, part.content().layout().chunkCount());
             part.manifest(Manifests.prove(part.content(), hashes));

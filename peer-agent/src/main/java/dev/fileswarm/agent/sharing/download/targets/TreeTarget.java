@@ -174,12 +174,13 @@ final class TreeTarget implements JobTarget {
             AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         seeder.forgetDeleted(request.target());
-        ChunkSet needed = arrival.present().chunksOf(arrival.index());
+        ChunkSet needed = update.untouched().neededChunks(download.filter(), arrival.index());
         FileProgress files = new FileProgress(arrival.index(), arrival.present());
         PartOpener opener = new StagingOpener(request, indexes, update.untouched(), update.links());
         PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
         List<Library.Registration> served = new ArrayList<>();
         boolean isPlacing = false;
+        Library.Registration provisional = beginProvisional(needed, arrival);
         try (DiskReserve.Claim _ = claimSpace(part, needed, arrival, update);
                 PatchTransfer patch =
                         new PatchTransfer(download, transfers, indexes, job, listener, hashing(job, listener))) {
@@ -224,8 +225,20 @@ final class TreeTarget implements JobTarget {
             unfinished.release(part);
             if (isPlacing)
                 unfinished.closeFailed(request); // after a failure here, the next run verifies the files again
+            provisional.close();
             transfers.library().announce(request.contentId());
         }
+    }
+
+    /** A part can touch every chunk. The tracker must not count it as a complete copy, since the unselected bytes are dropped. */
+    private Library.Registration beginProvisional(ChunkSet needed, TreeSeeder.Arrival arrival) {
+        Library library = transfers.library();
+        if (!needed.isComplete()
+                || arrival.present().selectsAll()
+                || library.heldInAnyScope(request.contentId()).isComplete()) return () -> {};
+        String copy = request.target().toString();
+        library.beginProvisional(copy, request.contentId());
+        return () -> library.endProvisional(copy);
     }
 
     /** Files that stay in place or are linked take no space. */

@@ -105,7 +105,9 @@ final class TreeUpdate implements AutoCloseable {
                             .filter(copy ->
                                     copy.record().tree().equals(download.tree().id()))
                             .isPresent();
-            isUpToDate = plan.changesNothing() && (isRecorded || !plan.leavesDifferences());
+            // Only a transfer gives a part the record that a subscription needs.
+            boolean needsRecord = isSubscribed && !download.filter().selectsAll();
+            isUpToDate = !needsRecord && plan.changesNothing() && (isRecorded || !plan.leavesDifferences());
         } else {
             ExistingTarget.requireNoFolder(target);
         }
@@ -118,7 +120,7 @@ final class TreeUpdate implements AutoCloseable {
         if (!Files.exists(base)) return;
         linkBase = leaseSubscribed(base).orElse(null);
         if (linkBase != null && hasSameKind(linkBase))
-            links = LinkPlan.make(index, base, linkBase.files(), wanted.policy());
+            links = LinkPlan.make(index, download.filter(), base, linkBase.files(), wanted.policy());
     }
 
     private Optional<LeasedCopy> leaseSubscribed(Path root) throws IOException {

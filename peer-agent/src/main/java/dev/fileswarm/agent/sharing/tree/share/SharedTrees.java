@@ -252,11 +252,12 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     /** Forgets the copies that were downloaded to a path. */
-    void forgetDownloadsAt(Path path) {
+    void forgetDownloadsAt(Path path, Predicate<TreeCopy> condition) {
         at(
                         path,
                         copy -> copy.origin() == TreeCopy.Origin.DOWNLOADED
-                                && Path.of(copy.path()).endsWith(path.getFileName()))
+                                && Path.of(copy.path()).endsWith(path.getFileName())
+                                && condition.test(copy))
                 .forEach(this::remove);
     }
 

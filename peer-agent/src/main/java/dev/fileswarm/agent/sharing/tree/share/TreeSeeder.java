@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,8 +67,13 @@ public final class TreeSeeder {
 
     /** Stops serving the copy that was downloaded to the target. */
     public void forget(Path target) {
+        forget(target, _ -> true);
+    }
+
+    /** The same for the copies whose records meet a condition. */
+    public void forget(Path target, Predicate<TreeCopy> condition) {
         Path parent = target.getParent();
-        if (parent != null) trees.forgetDownloadsAt(realPath(parent).resolve(target.getFileName()));
+        if (parent != null) trees.forgetDownloadsAt(realPath(parent).resolve(target.getFileName()), condition);
     }
 
     /** Whether the user has withdrawn the copy at the target, and it has not been served since. */
@@ -111,7 +117,7 @@ public final class TreeSeeder {
             metadata.writeRootPath(arrival.index().rootPath());
             Path cutList = arrival.cutList();
             if (cutList != null && Files.exists(cutList)) Placement.linkOrCopy(cutList, metadata.cuts());
-            ChunkSet held = servableChunks(arrival);
+            ChunkSet held = arrival.present().chunksWithin(arrival.index());
             folder.writeManifest(hashes.fill(metadata));
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
@@ -131,18 +137,6 @@ public final class TreeSeeder {
         } finally {
             if (folder != null) SharedTrees.delete(folder);
         }
-    }
-
-    /** The chunks that lie wholly within the selected files. */
-    private static ChunkSet servableChunks(Arrival arrival) {
-        TreeIndex index = arrival.index();
-        PathFilter filter = arrival.present();
-        ChunkSet held = filter.chunksOf(index);
-        if (filter.selectsAll()) return held;
-        for (TreeEntry.File file : index.files()) {
-            if (!filter.selects(file)) BodyRange.chunksOf(index.body(), file).forEach(held::remove);
-        }
-        return held;
     }
 
     private static void dropChangeTimes(TreeIndex index, TreeMetadata metadata) throws IOException {

@@ -519,6 +519,14 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void wait_copies_names_the_machines_that_keep_only_a_part() {
+        rollouts.play(Step.of("released", "partial live", "web live"));
+
+        assertThat(run(anna, "push SOURCE NAME --wait-copies 1 --timeout 0").err())
+                .contains("only a part of v", "is kept on partial, which is no complete copy");
+    }
+
+    @Test
     void wait_copies_does_not_count_the_publisher_which_serves_meanwhile() throws Exception {
         ok(anna, "push SOURCE NAME");
         await().until(() -> ok(anna, "versions NAME --limit 1 --json").out().contains("\"completeCopies\":1"));

@@ -54,6 +54,7 @@ class LinkPlanTest {
             manifest = hashes.manifest(index.body());
             plan = LinkPlan.make(
                     index,
+                    PathFilter.ALL,
                     base,
                     new BaseFiles(index, PathFilter.ALL, identities, new BitSet(), hashes),
                     HardLinkPolicy.ALL);

@@ -38,7 +38,8 @@ class AbandonedFoldersTest {
             String place, String subscriptions, String expected) throws Exception {
         try (SubscribedFolder folder = SubscribedFolder.open(root.resolve(place), "anna/model")) {
             folder.save(folder.state()
-                    .with(new FolderRecord.Version(1, "tree", "body", null, FolderRecord.Condition.COMPLETE, null)));
+                    .with(new FolderRecord.Version(
+                            1, "tree", "body", null, FolderRecord.Condition.COMPLETE, null, null)));
         }
         Files.createSymbolicLink(root.resolve("link"), Path.of("a"));
         Files.writeString(

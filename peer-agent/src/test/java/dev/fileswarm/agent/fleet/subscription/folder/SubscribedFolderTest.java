@@ -30,7 +30,8 @@ class SubscribedFolderTest {
             Folders.deleteRecursively(folder.path());
 
             assertThatThrownBy(() -> folder.save(folder.state()
-                            .with(new FolderRecord.Version(1, "t", "b", null, FolderRecord.Condition.COMPLETE, null))))
+                            .with(new FolderRecord.Version(
+                                    1, "t", "b", null, FolderRecord.Condition.COMPLETE, null, null))))
                     .hasMessageContaining("no such file");
             assertThat(path).isEmptyDirectory();
         }

@@ -195,7 +195,7 @@ class SubscriberMachineTest {
         if (!(state.step() instanceof Step.Staging staging && result.equals(new Event.Examined(null)))) return folder;
         FolderRecord record = folder.record()
                 .with(new FolderRecord.Version(
-                        staging.target().number(), "tree", "body", null, FolderRecord.Condition.COMPLETE, null));
+                        staging.target().number(), "tree", "body", null, FolderRecord.Condition.COMPLETE, null, null));
         return new FolderView(
                 record,
                 folder.linked(),

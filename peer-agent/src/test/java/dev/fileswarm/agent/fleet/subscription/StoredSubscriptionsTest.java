@@ -1,0 +1,55 @@
+package dev.fileswarm.agent.fleet.subscription;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fileswarm.agent.service.subscription.PathSelection;
+import dev.fileswarm.agent.service.subscription.Subscription;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredSubscriptionsTest {
+    private static final String LIST = """
+    {"format":%d,"subscriptions":[{"reference":"anna/app","folder":"/srv","keep":3,"maxBytes":9,
+    "onUpdate":"reload","hookTimeoutSeconds":60,"outsideLinks":false%s}]}""";
+
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    1 | ''
+    1 | ,"noHardLinks":true
+    2 | ,"attachable":true
+    3 | ,"check":{"target":"ask","timeoutSeconds":8}
+    4 | ,"check":{"target":"ask","timeoutSeconds":8,"startup":"loaded"}
+    5 | ,"include":["a/"],"exclude":["b"]
+    """)
+    void each_format_is_written_as_it_was_read(int format, String fields) throws Exception {
+        String stored = LIST.formatted(format, fields);
+        Path file = Files.writeString(home.resolve("subscriptions.json"), stored);
+
+        SubscriptionList.load(home, List.of()).save(home);
+
+        assertThat(file).content().isEqualToIgnoringWhitespace(stored);
+    }
+
+    @Test
+    void a_lease_with_patterns_is_hidden_from_earlier_agents() throws Exception {
+        Subscription.Live whole = Subscription.of("anna/app", "/srv");
+        Subscription part = whole.selecting(new PathSelection(List.of("a"), List.of()));
+        SupervisorLease lease = SupervisorLease.of(home, part);
+        Files.createDirectories(lease.path());
+        lease.begin(whole);
+        lease.begin(part);
+
+        assertThat(lease.path().resolve("active.json")).doesNotExist();
+        assertThat(SupervisorLease.activeIn(home)).containsExactly(part);
+        lease.end();
+        assertThat(SupervisorLease.activeIn(home)).isEmpty();
+    }
+}
