@@ -1,4 +1,4 @@
-"""Syncthing 2 as a peer: static addresses, nothing that leaves the hosts, no pull delay, and scans only on request."""
+"""Syncthing 2 as a peer: static addresses, nothing that leaves the hosts, and by default no watcher."""
 
 import contextlib
 import http.client
@@ -18,6 +18,10 @@ from hosts import fail
 
 TIMEOUT_SECONDS = 600
 API_PORT, API_KEY = 8384, "benchmark"
+
+# A folder's attributes, and its pull delay in seconds.
+FolderSettings = tuple[str, int]
+ON_REQUEST = ('rescanIntervalS="0" fsWatcherEnabled="false"', 0)
 OPTIONS = {
     "listenAddress": "tcp://:22000",
     "globalAnnounceEnabled": "false",
@@ -32,6 +36,11 @@ OPTIONS = {
 }
 
 
+def watching(delay_seconds: int = 10) -> FolderSettings:
+    """Syncthing's defaults, apart from the watcher's delay if one is given."""
+    return f'rescanIntervalS="3600" fsWatcherEnabled="true" fsWatcherDelayS="{delay_seconds}"', 1
+
+
 def wait_until(condition: Callable[[], bool], pause_seconds: float) -> None:
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while not condition():
@@ -43,7 +52,8 @@ def wait_until(condition: Callable[[], bool], pause_seconds: float) -> None:
 class Syncthing:
     """One folder, which the publisher sends and all receivers share with each other."""
 
-    def __init__(self, hosts: Cluster, source: Path) -> None:
+    def __init__(self, hosts: Cluster, source: Path, settings: FolderSettings) -> None:
+        self.attributes, self.pull_delay = settings
         self.hosts = hosts
         self.source = source
         self.members = [PUBLISHER, *hosts.receivers]
@@ -69,8 +79,8 @@ class Syncthing:
         )
         options = "".join(f"<{name}>{value}</{name}>" for name, value in OPTIONS.items())
         return f"""<configuration version="51">
-            <folder id="f" path={quoteattr(str(self.copy(host)))} rescanIntervalS="0" fsWatcherEnabled="false">
-                {shared_with}<pullerDelayS>0</pullerDelayS><markerName>.</markerName>
+            <folder id="f" path={quoteattr(str(self.copy(host)))} {self.attributes}>
+                {shared_with}<pullerDelayS>{self.pull_delay}</pullerDelayS><markerName>.</markerName>
             </folder>{devices}
             <gui enabled="true"><address>127.0.0.1:{API_PORT}</address><apikey>{API_KEY}</apikey></gui>
             <options>{options}</options></configuration>"""
@@ -97,6 +107,10 @@ class Syncthing:
             return False
         return len([other for other in others if other["connected"]]) == len(self.members) - 1
 
+    def is_idle(self, host: int) -> bool:
+        status = self.call(host, "GET", "db/status?folder=f")
+        return bool(status["state"] == "idle" and status["localFiles"] and not status["needTotalItems"])
+
     def send(self, files: list[Path]) -> float:
         """Seconds from the request for a scan until every receiver has these files of the source's top folder."""
         awaited = []
@@ -118,11 +132,15 @@ class Syncthing:
 
 
 @contextlib.contextmanager
-def syncthing(hosts: Cluster, source: Path) -> Iterator[Syncthing]:
-    """Yields connected instances with an empty folder."""
-    peer = Syncthing(hosts, source)
+def syncthing(
+    hosts: Cluster, source: Path, settings: FolderSettings = ON_REQUEST, *, filled: bool = False
+) -> Iterator[Syncthing]:
+    """Yields connected instances with an empty folder, or each with a copy of the source."""
+    peer = Syncthing(hosts, source, settings)
     with contextlib.ExitStack() as running:
         for host in peer.members:
+            if filled:
+                subprocess.run(["cp", "-a", f"{source}/.", peer.copy(host)], check=True)
             running.callback(running.enter_context(peer.start(host)).terminate)
         wait_until(lambda: all(map(peer.is_connected, peer.members)), pause_seconds=0.5)
         yield peer

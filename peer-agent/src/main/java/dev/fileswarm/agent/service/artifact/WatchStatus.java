@@ -45,7 +45,8 @@ public record WatchStatus(
         HELD;
 
         @JsonValue
-        public String label() {
+        @Override
+        public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -53,14 +54,14 @@ public record WatchStatus(
     /** Such as {@code watching /home/anna/docs for anna/docs: current at v7}. */
     public String summary() {
         Reference target = Reference.parse(artifact).withSelector(new Reference.Tag(tag));
-        return "watching " + path + " for " + target + ": " + state.label() + " at v" + version;
+        return "watching " + path + " for " + target + ": " + state + " at v" + version;
     }
 
     /** The problem as a sentence, with its advice. */
     public Optional<Advice> warning() {
         if (problem == null) return Optional.empty();
-        return Optional.of(Advice.of("the watch of " + path + " is " + state.label() + ": " + problem
-                        + (advice.isEmpty() ? "" : "; "))
-                .and(new Advice(Advice.Kind.GENERAL, advice, commands)));
+        return Optional.of(
+                Advice.of("the watch of " + path + " is " + state + ": " + problem + (advice.isEmpty() ? "" : "; "))
+                        .and(new Advice(Advice.Kind.GENERAL, advice, commands)));
     }
 }

@@ -4,6 +4,7 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -165,6 +166,18 @@ class WatchTest {
         Files.move(away.resolve("ballast"), docs.resolve("ballast"));
 
         awaitVersion(2, State.CURRENT);
+    }
+
+    @Test
+    void an_unmounted_disk_with_a_few_of_the_files_holds_it() throws Exception {
+        Path disk = Files.createDirectory(docs.resolve("disk"));
+        try (SmallDisk _ = SmallDisk.mount(disk, 100)) {
+            Files.writeString(disk.resolve("c.txt"), "on the disk");
+            watch(5);
+        }
+        write("a.txt", "second");
+
+        assertThat(awaitVersion(1, State.HELD).problem()).isEqualTo("nothing is mounted at " + disk);
     }
 
     @Test

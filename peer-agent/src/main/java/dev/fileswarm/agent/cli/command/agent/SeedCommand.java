@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.Agent;
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.command.Confirmation;
@@ -52,6 +53,7 @@ public final class SeedCommand extends AgentCommand {
     String bind;
 
     private Path seeded;
+    private volatile boolean isSeeding;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
@@ -74,7 +76,11 @@ public final class SeedCommand extends AgentCommand {
                     "the agent of " + peer + " is already running, and keeps its name and address",
                     Advice.of("omit --name and --bind, or first run: ").command("stop"));
         }
-        seed(agent().start());
+        try {
+            seed(agent().start());
+        } catch (AgentEndedException e) {
+            if (!isSeeding) throw e;
+        }
         say("the agent has stopped, so " + seeded + " is no longer watched");
         output().result(Map.of("name", peer));
         return ExitStatus.OK;
@@ -96,6 +102,7 @@ public final class SeedCommand extends AgentCommand {
 
             @Override
             public void started(OfferReport report) {
+                isSeeding = true;
                 say("seeding " + seeded + ": " + Count.of(report.offered() + report.alreadyOffered(), "file")
                         + output().wording(", watching for changes", ", and what comes to it"));
             }

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.watch;
 
 import dev.fileswarm.agent.content.tree.FileStatus;
-import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.FolderFingerprint;
@@ -48,7 +47,7 @@ final class ChangeScreen implements ScanScreen {
     /** The likely secrets and restricted paths, and those among them that no person has been warned of. */
     final Set<String> findings = new HashSet<>();
 
-    final PathList.Builder newFindings = new PathList.Builder();
+    final List<String> newFindings = new ArrayList<>();
 
     private final List<Path> removed = new ArrayList<>();
     private TreeEntry.@Nullable File upcoming;
@@ -95,7 +94,8 @@ final class ChangeScreen implements ScanScreen {
     @Override
     public void flagged(String path, boolean isCredential) {
         String finding = path + (isCredential ? " (a likely secret)" : " (its read access is restricted)");
-        if (!isPublished && !accepted.contains(finding)) newFindings.add(finding);
+        if (!isPublished && !accepted.contains(finding) && newFindings.size() < MAX_REMEMBERED)
+            newFindings.add(finding);
         if (findings.size() < MAX_REMEMBERED || path.endsWith("/")) findings.add(finding);
     }
 

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.sharing.tree.watch;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
@@ -142,10 +144,11 @@ final class WatchedPush implements PushSupervisor {
             throw ScanException.changed(settings.folder());
         requireStillGone(found.removed());
         warnings.removeAll(accepted());
-        PathList secrets = found.newFindings.build();
-        if (secrets.count() > 0)
-            warnings.add("it would publish " + secrets.names(PathList.MAX_NOTED) + "; a line in "
-                    + ScanOptions.IGNORE_FILE + " leaves a file out");
+        List<String> secrets = found.newFindings;
+        if (!secrets.isEmpty())
+            warnings.add("it would publish "
+                    + Count.listed(secrets.stream().map(Printable::escaped), secrets.size(), PathList.MAX_NOTED)
+                    + "; a line in " + ScanOptions.IGNORE_FILE + " leaves a file out");
         if (shrinkage != null) warnings.add(shrinkage);
         if (!warnings.isEmpty()) throw refusal(String.join("; ", warnings));
     }

@@ -10,7 +10,9 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +65,39 @@ class FolderViewsTest {
                 .filter(line -> line.startsWith("anna/"))
                 .map(line -> line.replaceAll(" +", " ").replaceAll(" (/.*|pushed|downloaded|\\d snapshots|\\d+ B)", ""))
                 .toList();
+    }
+
+    @Test
+    void a_watch_shows_its_state_and_its_hold_until_it_is_withdrawn() throws IOException {
+        assertThat(anna.run("push", annas.toString(), "docs", "--watch").out())
+                .contains("subscribe anna/docs --into docs");
+        Files.writeString(annas.resolve("plan"), "edited");
+        await().untilAsserted(() -> assertThat(anna.run("status").err()).contains("for anna/docs: current at v2"));
+        assertThat(rows(anna)).containsExactly("anna/docs:v2 anna,ben 0 no");
+
+        Files.writeString(annas.resolve(".env"), "A=1");
+        await().untilAsserted(() -> assertThat(anna.run("shares", "--json").out())
+                .contains("\"state\":\"held\"", ".env (a likely secret)"));
+        homes.stop(anna);
+        assertThat(anna.run("status").err()).contains("are pushed only while an agent");
+
+        succeed(homes.start(anna, "anna"), "withdraw", annas.toString());
+        assertThat(anna.run("shares", "--json").out()).doesNotContain("anna/docs");
+    }
+
+    @Test
+    void seed_works_beside_a_running_agent_and_ends_with_it() throws Exception {
+        Path shared = new TestTree().file("first", "1").writeFolder(folder.resolve("shared"));
+        Files.setLastModifiedTime(shared.resolve("first"), FileTime.fromMillis(0));
+        FutureTask<CommandLineRunner.Ran> seed = new FutureTask<>(() -> anna.run("seed", shared.toString()));
+        Thread.ofPlatform().start(seed);
+        await().until(() -> homes.tracker().offersOf("anna").size() == 1);
+        Files.writeString(shared.resolve("second"), "2");
+        await().until(() -> homes.tracker().offersOf("anna").size() == 2);
+
+        homes.stop(anna);
+        assertThat(seed.get().status()).as(seed.get().err()).isZero();
+        assertThat(seed.get().out()).contains("seeding " + shared, "no longer watched");
     }
 
     @Test
