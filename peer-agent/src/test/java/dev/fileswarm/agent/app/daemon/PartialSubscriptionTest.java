@@ -3,17 +3,22 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -108,18 +113,21 @@ class PartialSubscriptionTest extends SubscriberFixture {
 
     @Test
     void a_part_that_touches_every_chunk_is_never_announced_as_complete() throws Exception {
-        String body = push("one").body();
-        AtomicBoolean wasComplete = new AtomicBoolean();
-        ben().subscribe(part(APP, "weights", "name"));
-        agents.tracker.intercept(_ -> {
-            var held = agents.tracker.peer("ben").holdings.get(body);
-            if (held != null && held.isComplete()) wasComplete.set(true);
-            return null;
-        });
-        tracker.release(APP);
-        awaitReport("live");
+        ArtifactVersion version = push("one");
+        int allButOne = ContentId.parse(version.body()).layout().chunkCount() - 1;
+        AtomicInteger announced = new AtomicInteger();
 
-        assertThat(wasComplete).isFalse();
+        agents.agent("ben").fetch(TreeAgents.request(version, into, false, List.of("weights", "name")), event -> {
+            if (!(event instanceof AgentEvent.Progress progress
+                    && progress.state().equals("finishing"))) return;
+            // All chunks are staged, and the download waits for this listener.
+            int held = Awaitility.await()
+                    .during(Duration.ofMillis(500))
+                    .until(() -> agents.chunksHeld("ben", version.body()), count -> count > 0);
+            announced.accumulateAndGet(held, Math::max);
+        });
+
+        assertThat(announced).hasValueBetween(1, allButOne);
     }
 
     @Test
