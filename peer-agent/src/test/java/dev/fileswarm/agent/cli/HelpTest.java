@@ -131,9 +131,14 @@ class HelpTest {
             lsit --as bob --all        | fileswarm --as bob list --all
             jion https://a:1#PIN.SECRET | fileswarm help join
             help download              | fileswarm help get
-            send bob notes.txt         | share the file: fileswarm offer notes.txt
-            send .                     | share the folder: fileswarm push .
-            send                       | share a file: fileswarm offer FILE; send text: fileswarm message NAME TEXT
+            send bob notes.txt         | share the file: fileswarm offer notes.txt --readers bob
+            send notes.txt --to bob.2  | share the file: fileswarm offer notes.txt --readers bob.2
+            share . --with=bob,@lab    | share the folder: fileswarm push . --readers bob,@lab
+            scp notes.txt bob:/tmp     | share the file: fileswarm offer notes.txt --readers bob
+            send notes.txt bob@a.org   | share the file: fileswarm offer notes.txt --readers NAME
+            send .                     | share the folder: fileswarm push . --readers NAME; for every machine: fileswarm push .
+            send                       | share a file: fileswarm offer FILE --readers NAME; send text: fileswarm message NAME TEXT
+            sync . to bob              | publish each change: fileswarm push . --watch --readers bob; receive the changes: fileswarm subscribe OWNER/NAME --into DIR
             """)
     void an_unknown_command_leads_to_one_that_can_be_pasted(String line, String advice) throws IOException {
         Files.createFile(folder.resolve("notes.txt"));
@@ -142,6 +147,11 @@ class HelpTest {
 
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.err()).startsWith("fileswarm: unknown command").endsWith("  try: " + advice + "\n");
+    }
+
+    @Test
+    void an_option_for_a_recipient_leads_to_readers() {
+        assertThat(fileswarm.run("offer", "a", "--to", "bob").err()).contains("did you mean --readers?");
     }
 
     private List<CommandLine> commandsAndActions() {

@@ -19,6 +19,7 @@ public enum HomeFile {
     SUPERVISED("supervised"),
     SUBSCRIBED_FOLDERS("subscribed-folders.json"),
     IMPORTS("imports"),
+    PIPED("piped-input"),
     PAGE_DOWNLOAD_FOLDER("page-download-folder"),
     /** Holds the {@link StoreFile}s. */
     STORE("store"),

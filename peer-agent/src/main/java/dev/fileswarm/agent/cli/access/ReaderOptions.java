@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +31,15 @@ public final class ReaderOptions {
 
     /** Sets the readers if the option was given. Call this before the push, so that no version is public in between. */
     public void apply(AgentService agent, String artifact, Output output) throws AgentException, IOException {
+        apply(agent, artifact, output, /* describes= */ true);
+    }
+
+    /** A command that names the readers in its result need not describe them here. */
+    public void apply(AgentService agent, String artifact, Output output, boolean describes)
+            throws AgentException, IOException {
         if (lists.isEmpty()) return;
         ReadersService.Change change = agent.readers().replace(artifact, readers());
-        output.note(describe(change.list()));
+        if (describes) output.note(describe(change.list()));
         warn(change, output);
         warnOfStale(change.list(), output);
     }
@@ -44,11 +51,16 @@ public final class ReaderOptions {
                 .map(String::strip)
                 .toList();
         for (String reader : readers) {
-            if (reader.matches("@?[A-Za-z0-9][A-Za-z0-9._-]{0,31}")) continue;
+            if (isReader(reader)) continue;
             throw CommandFailure.usage(
                     "invalid reader \"" + reader + "\"", "name machines and groups, such as @gpu,ben");
         }
         return readers;
+    }
+
+    /** Whether the word has the form of a machine's or a group's name. */
+    public static boolean isReader(String word) {
+        return word.matches("@?" + PeerName.FORM);
     }
 
     public static String describe(ReaderList list) {

@@ -9,11 +9,9 @@ import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.shell.OldWords;
 import dev.fileswarm.agent.cli.shell.ShellLine;
 import dev.fileswarm.agent.cli.values.NearestWord;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,9 +19,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class UnknownCommand {
     private static final Advice LIST_COMMANDS = Advice.ofCommand("help");
-
-    /** Other programs use these words for both files and messages. */
-    private static final Set<String> SENDING = Set.of("send", "cp", "copy");
 
     private UnknownCommand() {}
 
@@ -41,7 +36,11 @@ public final class UnknownCommand {
     static CommandFailure of(List<String> line, Surroundings surroundings) {
         List<String> words = GlobalOptions.withoutValueOptions(line); // advice adds them again
         String word = words.getFirst();
-        if (SENDING.contains(word)) return CommandFailure.usage(unknown(word), howToSend(words, surroundings));
+        Optional<Advice> sharing = SharingGuess.adviceFor(words, surroundings.workingFolder());
+        if (sharing.isPresent()) {
+            String command = sharing.get().commands().getFirst().name();
+            return CommandFailure.usage(didYouMean(word, command), sharing.get());
+        }
         return switch (OldWords.meaningOf(ShellLine.ofWords(words))) {
             case OldWords.Run old -> corrected(word, old.arguments());
             case OldWords.Explained explained -> CommandFailure.usage(Printable.of(explained.why()), LIST_COMMANDS);
@@ -65,24 +64,6 @@ public final class UnknownCommand {
                 ? "help " + meant.getFirst()
                 : meant.stream().map(ShellWord::of).collect(Collectors.joining(" "));
         return CommandFailure.usage(didYouMean(word, meant.getFirst()), Advice.ofCommand(line));
-    }
-
-    private static Advice howToSend(List<String> words, Surroundings surroundings) {
-        for (String argument : words.subList(1, words.size())) {
-            try {
-                var path = surroundings.workingFolder().resolve(argument);
-                if (Files.isRegularFile(path))
-                    return Advice.of("share the file: ").command("offer " + ShellWord.of(argument));
-                if (!argument.isEmpty() && Files.isDirectory(path))
-                    return Advice.of("share the folder: ").command("push " + ShellWord.of(argument));
-            } catch (InvalidPathException notAPath) {
-                break;
-            }
-        }
-        return Advice.of("share a file: ")
-                .command("offer FILE")
-                .and("; send text: ")
-                .command("message NAME TEXT");
     }
 
     private static String didYouMean(String word, String command) {

@@ -61,7 +61,10 @@ final class UsageFailures {
                             : Advice.of("quote names that contain spaces, or see: ")
                                     .and(help));
         String option = first.split("=", 2)[0];
-        String nearest = NearestWord.to(option, options(unmatched.getCommandLine()));
+        List<String> known = options(unmatched.getCommandLine());
+        String nearest = SharingGuess.isPreposition(option) && known.contains("--readers")
+                ? "--readers"
+                : NearestWord.to(option, known);
         return failure(
                 "unknown option " + option + (nearest == null ? "" : "; did you mean " + nearest + "?"),
                 actionsWith(option, unmatched.getCommandLine()),

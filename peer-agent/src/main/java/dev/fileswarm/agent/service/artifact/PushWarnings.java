@@ -45,7 +45,10 @@ public final class PushWarnings {
     public static List<String> ofFiles(ScanSummary scan, boolean isPrivate) {
         List<String> warnings = new ArrayList<>();
         for (String secrets : ofSecrets(isPrivate ? "reader" : "member", scan.likelySecrets(), scan.restricted()))
-            warnings.add(secrets + "leave them out with --exclude or .fileswarmignore");
+            warnings.add(secrets
+                    + (scan.isSingleFile()
+                            ? "check who may read the artifact"
+                            : "leave them out with --exclude or .fileswarmignore"));
         ofIncomplete(scan.incomplete()).ifPresent(warnings::add);
         ofMissingShards(scan).ifPresent(warnings::add);
         if (scan.lateChanges().count() > 0) {

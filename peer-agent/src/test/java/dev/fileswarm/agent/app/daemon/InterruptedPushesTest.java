@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +37,31 @@ class InterruptedPushesTest extends SubscriberFixture {
         Files.writeString(source.resolve("lib/code"), "edited");
 
         assertDownloadable();
+    }
+
+    @Test
+    void a_piped_file_is_recovered_after_the_command_has_deleted_it() throws Exception {
+        Path file = source.resolve("lib/code");
+        loseAnswers(/* isStored= */ true);
+        TreeAgents.failureOf(() -> agents.push(new PushRequest(
+                file.toString(),
+                "app",
+                "",
+                List.of(),
+                LinkPolicy.INSIDE_ONLY,
+                true,
+                false,
+                Map.of(),
+                /* move= */ true)));
+        Files.delete(file);
+
+        recoverAfter(Duration.ZERO);
+
+        ArtifactVersion version = agents.agent("ben").trees().resolve(APP).version();
+        agents.awaitHolder("anna", version);
+        Path target = file.resolveSibling("fetched");
+        agents.agent("ben").fetch(TreeAgents.request(version, target), TreeAgents.NOBODY);
+        assertThat(target).hasContent("code");
     }
 
     @Test
@@ -112,12 +138,16 @@ class InterruptedPushesTest extends SubscriberFixture {
 
     /** The tracker also fails every lookup of the version, until the test lets it recover. */
     private AgentException pushWithoutAnswer(boolean snapshot, boolean isStored) {
+        loseAnswers(isStored);
+        return failingPush(snapshot);
+    }
+
+    private void loseAnswers(boolean isStored) {
         agents.tracker.intercept(request -> {
             if (!isPublish(request) && !request.getTarget().endsWith("/versions/1")) return null;
             if (isStored) agents.tracker.respond(request);
             return FakeTracker.problem(503, "store-unavailable", "Not now.");
         });
-        return failingPush(snapshot);
     }
 
     private AgentException failingPush(boolean snapshot) {

@@ -152,7 +152,7 @@ public final class OfferCommand extends Command {
                         .with(new PushConsent(false, false, null));
                 long startNanos = System.nanoTime();
                 PushReport report = PushCommand.push(this, request, limits);
-                PushLines.printResult(output(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
+                PushLines.printResult(invocation(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
                 PushLines.printGetHint(output(), request, report);
                 continue;
             }
@@ -162,7 +162,7 @@ public final class OfferCommand extends Command {
         return toOffer;
     }
 
-    private OfferRequest request(FailuresAmongMany missing) {
+    private OfferRequest request(FailuresAmongMany missing) throws IOException {
         if (chunks != null && chunkSize != null) {
             throw CommandFailure.usage("--chunks cannot be combined with --chunk-size", "leave one of them out");
         }
@@ -175,13 +175,16 @@ public final class OfferCommand extends Command {
         }
         Long chunkBytes = chunkSize == null ? null : (Long) Sizes.parse(chunkSize, "--chunk-size");
         List<String> paths = new ArrayList<>();
+        List<String> notFound = new ArrayList<>();
         for (Path file : files) {
             try {
                 paths.add(find(file).toString());
             } catch (CommandFailure e) {
                 missing.add(e);
+                notFound.add(file.toString());
             }
         }
+        if (readers.isEmpty()) new RecipientQuestion(invocation()).beforeOffer(paths, notFound);
         return new OfferRequest(paths, chunks, chunkBytes, sha1, false);
     }
 

@@ -61,6 +61,7 @@ final class OfferSummary implements AgentListener {
         output.progress("");
         if (files == 0) return;
         if (!verbose) printTotals();
+        output.line("every machine can read " + (files == 1 ? "it" : "them"));
         String names = listed.stream().map(OfferSummary::operand).distinct().collect(Collectors.joining(" "));
         if (files > MAX_LISTED) names = operand(listed.getFirst());
         // Not through done(), which would add the options of this home to a command that is meant for another.

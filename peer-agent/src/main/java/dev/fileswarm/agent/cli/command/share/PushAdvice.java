@@ -14,14 +14,17 @@ import org.jspecify.annotations.NullMarked;
 enum PushAdvice {
     SERVED_IN_PLACE,
     USE_SNAPSHOT,
-    HOW_TO_GET;
+    HOW_TO_GET,
+    /** Given once for all artifacts. */
+    BACK_UP_KEY;
 
     /** Returns whether to give this advice now, and records that. JSON has it every time. */
     boolean claim(Invocation invocation, ArtifactVersion version) {
         if (invocation.output().isJson()) return true;
         if (invocation.options().quiet) return false;
         Path file = invocation.home().file(HomeFile.ADVICE);
-        String line = version.artifact() + " " + name();
+        String line =
+                (this == BACK_UP_KEY ? version.owner() : version.artifact().toString()) + " " + name();
         try {
             if (Files.exists(file) && Files.readAllLines(file).contains(line)) return false;
             Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -47,6 +47,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -76,6 +77,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm push ./checkpoint model --canary 1 --soak 10m --wait --rollback-on-failure",
             "  fileswarm push ./checkpoint model --readers @gpu,ben",
             "  fileswarm push dist anna/site --wait-copies 2",
+            "  fileswarm push - db.sql --keep 7 < dump.sql",
             "  fileswarm push build --exclude '*.o' --dry-run",
             "  fileswarm push ~/.cache/huggingface/hub/models--gpt2/snapshots/607a30d gpt2 --follow-links"
         })
@@ -86,7 +88,7 @@ import picocli.CommandLine.Parameters;
         options = "--exclude --follow-links --outside-links --strict --if-current --allow-empty --rehash")
 @OptionGroup(title = "Save bandwidth", options = "--reuse --limit-up --limit-down")
 public final class PushCommand extends Command implements Resumable {
-    @Parameters(index = "0", paramLabel = "PATH", description = "A folder or a file.")
+    @Parameters(index = "0", paramLabel = "PATH", description = "A folder, a file, or - for standard input.")
     Path path = Path.of("");
 
     @Parameters(
@@ -155,14 +157,26 @@ public final class PushCommand extends Command implements Resumable {
     @Mixin
     LimitOptions limits = new LimitOptions();
 
+    @CommandLine.Spec
+    CommandSpec spec = CommandSpec.create();
+
+    /** The agent cannot read this command's standard input. */
+    @Override
+    protected boolean needsOwnProcess() {
+        return path.equals(PushSource.STANDARD_INPUT);
+    }
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (scan.followLinks && outsideLinks) {
             throw CommandFailure.usage("--follow-links and --outside-links cannot be combined", "use only one of them");
         }
-        Path source = surroundings().resolveForAgent(path);
-        if (!Files.exists(source))
-            throw new CommandFailure(ErrorCode.FILE_NOT_FOUND, "no such file or folder: " + source, "check the path");
+        PushSource input = PushSource.of(
+                invocation(),
+                path,
+                name == null ? null : target(path),
+                spec.commandLine().getParseResult());
+        Path source = input.path();
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
         List<String> exclude = scan.excludeIn(source, this);
         ScanOptions options = FolderScans.options(exclude, links);
@@ -172,10 +186,10 @@ public final class PushCommand extends Command implements Resumable {
                 message,
                 exclude,
                 links,
-                snapshot,
+                snapshot || input.isPiped(),
                 rehash,
                 Map.of(),
-                /* move= */ false,
+                /* move= */ input.isPiped(),
                 rolloutOptions.strategy(),
                 allowEmpty,
                 strict,
@@ -185,19 +199,21 @@ public final class PushCommand extends Command implements Resumable {
         boolean setsReaders = !readers.readers().isEmpty();
         watch.check(invocation());
         keep.check(dryRun, output());
-        if (dryRun) return new PushDryRun(invocation(), setsReaders).run(request, options);
+        if (dryRun) return input.use(request, () -> new PushDryRun(invocation(), setsReaders).run(request, options));
         limits.requireSense();
         limits.requireNoAgent(agent());
-        if (setsReaders) readers.apply(agent().start(limits), request.name(), output());
+        if (setsReaders) readers.apply(agent().start(limits), request.name(), output(), !output().isForPerson());
+        else if (name != null) new RecipientQuestion(invocation()).beforePush(path, name, limits);
+        input.checkTarget(request, limits);
         long startNanos = System.nanoTime();
-        PushReport report = pushMakingRoom(request);
+        PushReport report = input.use(request, () -> pushMakingRoom(request));
         if (report.created()
                 && report.version().number() == 1
                 && !request.name().contains("/")) {
             new ArtifactLookup(invocation()).noteNamesakes(report.version());
         }
         if (report.created() && report.version().number() == 1) noteOwnerKey(report.version());
-        PushLines.printResult(output(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
+        PushLines.printResult(invocation(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
         // Subscribers need no get. A pipe keeps the line, because scripts rely on it.
         if (!output().isForPerson()
                 || (!goal.live() && !watch.isSet && PushAdvice.HOW_TO_GET.claim(invocation(), report.version())))
@@ -274,8 +290,8 @@ public final class PushCommand extends Command implements Resumable {
     private void noteOwnerKey(ArtifactVersion first) {
         if (!member().requireName().equals(new PeerName(first.owner()))) return;
         if (new JoinEnvironment(surroundings()).derivesKey()) return;
-        output().note(Advice.of("back up " + home().file(HomeFile.KEY) + ": it owns " + first.owner() + "/"
-                        + first.name() + "; to restore it on a new machine: ")
+        if (!PushAdvice.BACK_UP_KEY.claim(invocation(), first)) return;
+        output().note(Advice.of("back up " + home().file(HomeFile.KEY) + ", which owns your artifacts; to restore it: ")
                 .command("join 'LINK' --name " + first.owner() + " --key FILE"));
     }
 

@@ -3,23 +3,28 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.TagChange;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.Reference;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -61,8 +66,9 @@ final class PushLines {
         }
     }
 
-    /** Prints the version and its tag. */
-    static void printResult(Output output, PushRequest request, PushReport report, Duration took) {
+    /** Prints the version and its tag, and on a terminal who can read it. */
+    static void printResult(Invocation invocation, PushRequest request, PushReport report, Duration took) {
+        Output output = invocation.output();
         ArtifactVersion version = report.version();
         ScanSummary summary = report.summary();
         Reference.Tag tag = PushTarget.parse(request.name()).tag();
@@ -71,6 +77,25 @@ final class PushLines {
                 + Sizes.of(report.bytesRead()) + " read)" + output.wording(", took " + Times.elapsed(took), ""));
         if (report.moved() && !(report.created() && tag.equals(Reference.Tag.LATEST)))
             output.line("tagged " + version.reference() + " as " + tag);
+        if (output.isForPerson())
+            output.paragraph(
+                    "",
+                    version.scope().isPrivate() ? describeReaders(invocation, version) : "every machine can read it");
+    }
+
+    private static String describeReaders(Invocation invocation, ArtifactVersion version) {
+        String withoutNames = version.artifact() + " is private";
+        try {
+            Optional<AgentService> agent = invocation.agent().running();
+            if (agent.isEmpty()) return withoutNames;
+            return agent.get()
+                    .readers()
+                    .find(version.artifact().toString())
+                    .map(ReaderOptions::describe)
+                    .orElse(withoutNames);
+        } catch (AgentException | IOException e) {
+            return withoutNames; // the push has succeeded
+        }
     }
 
     /** Says how other machines download the version. */

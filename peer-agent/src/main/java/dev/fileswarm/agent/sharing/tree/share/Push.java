@@ -1,7 +1,11 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.Placement;
+import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
@@ -104,7 +108,7 @@ final class Push implements AutoCloseable {
     ScanResult scan(ScanOptions listing) throws IOException, InterruptedException {
         ScanOptions options =
                 supervisor.prepare(listing, new StandIns(trees, source, folder)).withObserver(patch);
-        return request.snapshot() && !isMoved()
+        return request.snapshot() && !takesSource()
                 ? scanWithSnapshot(options)
                 : TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
     }
@@ -125,6 +129,7 @@ final class Push implements AutoCloseable {
     void store(ScanResult scan) throws IOException, InterruptedException {
         folder.writeManifest(scan.manifest());
         patchName = patch.finish();
+        if (takesSource() && scan.summary().isSingleFile()) linkToSnapshot();
         if (!request.snapshot() && previous != null && scan.cuts() != null)
             snapshotAdvice = SnapshotAdvice.of(previous, folder.metadata());
         folder.sync();
@@ -268,6 +273,11 @@ final class Push implements AutoCloseable {
     }
 
     private boolean isMoved() throws IOException {
+        return Files.isDirectory(source) && takesSource();
+    }
+
+    /** Whether the source itself becomes the snapshot. */
+    private boolean takesSource() throws IOException {
         return request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
     }
 
@@ -293,6 +303,17 @@ final class Push implements AutoCloseable {
         if (signed == null) return null;
         signed.copyTo(folder.metadata().cuts());
         return Files.exists(folder.metadata().cuts()) ? signed.content() : null;
+    }
+
+    /** A file is linked before it is published, so that the version outlives a failure even if the caller then deletes the file. */
+    private void linkToSnapshot() throws IOException {
+        try (FileIdentityTable identities = FileIdentityTable.open(folder.snapshotIdentities())) {
+            Placement.linkOrCopy(source, folder.snapshot());
+            SteadyFile.sync(folder.snapshot());
+            identities.put(0, FileIdentity.of(folder.snapshot()).withoutChangeTime());
+        } catch (IOException e) {
+            throw StoreException.of(e, "write the snapshot in", folder.path());
+        }
     }
 
     /** Renames a folder into the home. The files in it keep their identities. */

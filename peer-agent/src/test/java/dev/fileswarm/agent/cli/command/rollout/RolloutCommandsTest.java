@@ -812,7 +812,8 @@ class RolloutCommandsTest {
         rollouts.play(Step.of("released", "counted1 live", "counted2 live"));
 
         assertThat(ok(terminal(), "push SOURCE NAME --wait").out())
-                .matches("pushed .*\nanna/NAME:v2 is live on 2 machines after [0-9.]+ s: 4 B sent, 14 B saved\n");
+                .matches(
+                        "pushed .*\nevery machine can read it\nanna/NAME:v2 is live on 2 machines after [0-9.]+ s: 4 B sent, 14 B saved\n");
         assertThat(ok(terminal(), "push SOURCE NAME --wait").out()).endsWith("is live on 2 machines\n");
         assertThat(ok(anna, "push SOURCE NAME:beta --wait").err()).endsWith("4 B sent, 14 B saved\n");
     }

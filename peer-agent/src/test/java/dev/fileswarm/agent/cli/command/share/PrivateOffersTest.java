@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,8 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code offer --readers}. */
+/** {@code offer --readers}, and the commands that people try in its place. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
@@ -117,6 +120,39 @@ class PrivateOffersTest {
             assertThat(eve.run("shares").out()).doesNotContain("draft");
         } finally {
             earlier.stop();
+        }
+    }
+
+    private CommandLineRunner answering(String answer) {
+        return new CommandLineRunner(anna.home().getParent())
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .onTerminal()
+                .typing(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"push, ben", "push, @lab", "offer, ben"})
+    void a_recipient_in_place_of_a_name_is_asked_about(String command, String recipient) throws IOException {
+        write("review", "review");
+        var ran = answering("\n").run(command, "review", recipient);
+
+        assertThat(ran.status()).isNotZero();
+        assertThat(ran.err()).contains("Share with every machine?", "review --readers " + recipient);
+        assertThat(anna.run("shares").out()).doesNotContain("review");
+    }
+
+    @Test
+    void a_terminal_is_asked_and_advised_once_and_always_told_who_can_read() throws IOException {
+        write("menu", "menu");
+        write("wages", "wages");
+        assertThat(answering("y\n").run("push", "menu", "carl").out()).contains("every machine can read it");
+        succeed(answering(""), "push", "menu", "carl");
+
+        for (var ran : List.of(
+                answering("").run("push", "wages", "--readers", "ben"),
+                answering("").run("push", "wages"))) {
+            assertThat(ran.out()).contains("only anna, its writers and ben can read it");
+            assertThat(ran.err()).doesNotContain("fileswarm:");
         }
     }
 

@@ -60,7 +60,9 @@ class SharingCommandsTest {
     void a_terminal_gets_the_command_for_the_receiver() throws IOException {
         var ran = annaOnTerminal().run("offer", file("my notes.txt", "notes"));
 
-        assertThat(ran.out()).isEqualTo("offered my notes.txt  5 B\non other machines: fileswarm get 'my notes.txt'\n");
+        assertThat(ran.out())
+                .isEqualTo(
+                        "offered my notes.txt  5 B\nevery machine can read it\non other machines: fileswarm get 'my notes.txt'\n");
     }
 
     @Test
@@ -136,7 +138,8 @@ class SharingCommandsTest {
         var summary = annaOnTerminal().typing("n\n").run("offer", folder.toString());
 
         assertThat(summary.out())
-                .hasLineCount(7)
+                .hasLineCount(8)
+                .contains("every machine can read them")
                 .contains("... and 15 more: 20 files, 40 B\n")
                 .endsWith("fileswarm get f10\n");
         assertThat(anna.run("offer", folder.toString()).out().lines())

@@ -1,0 +1,98 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.LimitOptions;
+import dev.fileswarm.agent.cli.access.ReaderOptions;
+import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.protocol.name.PeerName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Asks a person who seems to have named a recipient, as in {@code push review.pdf ben}, before every machine can read the files. */
+@NullMarked
+record RecipientQuestion(Invocation invocation) {
+    /** Fails unless the person wants a new public artifact of that name. */
+    void beforePush(Path path, String name, LimitOptions limits)
+            throws IOException, AgentException, InterruptedException {
+        if (!new Confirmation(invocation).isInteractive() || !namesReaders(name) || artifactExists(name, limits))
+            return;
+        String command = Files.isDirectory(invocation.surroundings().resolve(path)) ? "push " : "offer ";
+        confirm(
+                "this makes an artifact named " + name + ", which every machine can read",
+                command + ShellWord.of(path),
+                name);
+    }
+
+    /** The same for {@code offer}, where a recipient is an operand that is no file. */
+    void beforeOffer(List<String> files, List<String> missing) throws IOException {
+        if (files.isEmpty() || !new Confirmation(invocation).isInteractive()) return;
+        List<String> readers = new ArrayList<>();
+        for (String word : missing) {
+            if (namesReaders(word)) readers.add(word);
+        }
+        if (readers.isEmpty()) return;
+        confirm(
+                "every machine can read an offer without --readers",
+                files.stream().map(ShellWord::of).collect(Collectors.joining(" ", "offer ", "")),
+                String.join(",", readers));
+    }
+
+    private void confirm(String effect, String command, String readers) {
+        invocation.output().warn(readers + " looks like a recipient, but " + effect);
+        if (new Confirmation(invocation).ask("Share with every machine?")) return;
+        throw new CommandFailure(
+                ErrorCode.NOT_CONFIRMED,
+                "nothing was shared",
+                Advice.of("share only with " + readers + ", adding your other options: ")
+                        .command(command + " --readers " + readers));
+    }
+
+    /** Only the operator can list groups, so a group is known by its {@code @}. */
+    private boolean namesReaders(String word) throws IOException {
+        List<String> names = List.of(word.split(",", -1));
+        if (!names.stream().allMatch(ReaderOptions::isReader)) return false;
+        for (String name : names) {
+            if (name.startsWith("@") || isOtherMachine(name)) return true;
+        }
+        return false;
+    }
+
+    private boolean isOtherMachine(String name) throws IOException {
+        if (PeerName.RESERVED.contains(name.toLowerCase(Locale.ROOT))) return false;
+        PeerName self = invocation.member().requireName();
+        try {
+            return !invocation
+                    .member()
+                    .read(tracker -> tracker.peer(new PeerName(name)))
+                    .name()
+                    .equals(self);
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.UNKNOWN_PEER)) return false;
+            throw e;
+        }
+    }
+
+    private boolean artifactExists(String name, LimitOptions limits)
+            throws IOException, AgentException, InterruptedException {
+        try {
+            invocation.agent().start(limits).readers().list(name);
+            return true;
+        } catch (AgentException e) {
+            if (e.kind() == AgentException.Kind.NOT_FOUND) return false;
+            throw e;
+        }
+    }
+}
