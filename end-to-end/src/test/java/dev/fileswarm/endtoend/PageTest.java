@@ -90,9 +90,11 @@ class PageTest {
         paula.run("offer", film.toString()).expect(0);
         browser.click("nav a", "Browse");
         RestPeer script = RestPeer.register(network.trackerUrl(), "script");
-        script.offer(List.of("listed.txt"));
+        script.offer(List.of("listed.txt", FILM));
         assertThat(browser.await(ROW, "listed.txt").getText()).contains("no agent", "None");
+        assertThat(browser.await(ROW, "000000000000, ").getText()).contains("script");
         script.send("DELETE", "/peers/script", null);
+        browser.awaitGone(ROW, "no agent");
         browser.await("input[type=search]").sendKeys("paula");
         browser.awaitUrl("?q=paula");
         browser.click(browser.await(ROW, FILM), "button[aria-label='Create link']");

@@ -18,6 +18,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -33,10 +34,17 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
     private static final Duration LINK_LIFETIME = Duration.ofHours(1);
 
     /** An offer, without the owner's address. */
-    record OfferedFile(String name, String owner, String content, long size, boolean agentless) {
+    record OfferedFile(
+            String name,
+            String owner,
+            String content,
+            long size,
+            boolean agentless,
+            @Nullable Instant offeredAt) {
         static List<OfferedFile> of(List<FileRow> rows) {
             return rows.stream()
-                    .map(row -> new OfferedFile(row.name(), row.owner(), row.content(), row.size(), row.agentless()))
+                    .map(row -> new OfferedFile(
+                            row.name(), row.owner(), row.content(), row.size(), row.agentless(), row.offeredAt()))
                     .toList();
         }
     }

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.DownloadsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.download.Bound;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -110,7 +110,7 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
                 TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false)
                         .at(root)
                         .chosenBy(chosen, /* released= */ false),
-                target(root.isEmpty() ? version.name() : TreePaths.name(root), wanted.folder(), wanted.force()),
+                target(new PathReference(chosen, root).name(), wanted.folder(), wanted.force()),
                 FetchOptions.DEFAULT));
     }
 

@@ -88,7 +88,7 @@ public final class ArtifactLookup {
     }
 
     /** Advice that names the files of this name in pushed folders. */
-    private Optional<Advice> suggestPaths(String name) throws IOException {
+    public Optional<Advice> suggestPaths(String name) throws IOException {
         try {
             return invocation
                     .member()

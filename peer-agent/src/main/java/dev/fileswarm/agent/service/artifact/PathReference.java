@@ -35,8 +35,8 @@ public record PathReference(Reference version, String path) {
         }
     }
 
-    /** The name under which a download saves it. */
+    /** The name under which a download saves it, which cannot have control characters. */
     public String name() {
-        return path.isEmpty() ? version.name().value() : TreePaths.name(path);
+        return path.isEmpty() ? version.name().value() : TreePaths.name(path).replaceAll("\\p{Cc}", "_");
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
@@ -53,7 +54,7 @@ final class GetQueue {
     /** The targets whose downloads have started, but not succeeded. */
     private final Set<Path> unsaved = new LinkedHashSet<>();
 
-    /** The content that this command has saved at each path. */
+    /** What this command has saved at each path. */
     private final Map<Path, String> saved = new HashMap<>();
 
     GetQueue(
@@ -97,14 +98,19 @@ final class GetQueue {
     void noteUnsaved() {
         if (unsaved.isEmpty()) return;
         output.note("not downloaded: "
-                + Count.listed(unsaved.stream().map(path -> path.getFileName().toString()), unsaved.size(), MAX_NAMED));
+                + Count.listed(
+                        unsaved.stream()
+                                .map(path ->
+                                        Printable.escaped(path.getFileName().toString())),
+                        unsaved.size(),
+                        MAX_NAMED));
     }
 
     /** Returns false if the download was postponed. */
     private boolean run(AgentService agent, Wanted wanted) throws IOException, AgentException, InterruptedException {
         FetchRequest request = wanted.request(agent);
         String earlier = saved.get(request.target());
-        if (request.content().equals(earlier)) return true; // several operands matched it
+        if (sourceOf(request).equals(earlier)) return true; // several operands matched it
         if (earlier != null) {
             throw ErrorCode.FILE_EXISTS.exception(
                     "will not overwrite " + request.target() + ", which this command has just downloaded",
@@ -119,8 +125,15 @@ final class GetQueue {
         }
         unsaved.remove(request.target());
         results.accept(result.get());
-        if (!destination.isStdout()) saved.put(request.target(), request.content());
+        if (!destination.isStdout()) saved.put(request.target(), sourceOf(request));
         return true;
+    }
+
+    /** All paths of a tree have one body, and so may two trees. */
+    private static String sourceOf(FetchRequest request) {
+        return request instanceof FetchRequest.Tree wanted
+                ? wanted.tree().id() + "/" + wanted.tree().path()
+                : request.content();
     }
 
     /** Standard output needs the given order, and {@code --give-up-after} needs one turn of its full length. */

@@ -12,11 +12,14 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.FileRow;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
@@ -213,7 +216,7 @@ final class Operands {
     }
 
     private void addArtifact(String text, PathReference source) throws IOException {
-        Reference reference = source.version();
+
         if (options.chunks != null) {
             throw CommandFailure.usage(
                     "--chunks applies to offered files, but " + text + " is an artifact",
@@ -223,9 +226,22 @@ final class Operands {
         String name = Objects.requireNonNullElse(destination.name(), source.name());
         Path target = destination.locate(name, /* isTyped= */ true);
         wanted.add(new Wanted.Artifact(
-                agent -> options.released
-                        ? artifacts.resolveReleased(agent, reference)
-                        : artifacts.resolve(agent, reference),
-                version -> options.request(source, version, target)));
+                agent -> resolve(agent, source), version -> options.request(source, version, target)));
+    }
+
+    private ArtifactVersion resolve(AgentService agent, PathReference source)
+            throws IOException, AgentException, InterruptedException {
+        try {
+            return options.released
+                    ? artifacts.resolveReleased(agent, source.version())
+                    : artifacts.resolve(agent, source.version());
+        } catch (AgentException e) {
+            // The path may lack its owner.
+            if (source.path().isEmpty() || !e.code().equals(ProblemCode.ARTIFACT_NOT_FOUND)) throw e;
+            throw artifacts
+                    .suggestPaths(source.name())
+                    .map(advice -> e.reworded(e.getMessage(), advice))
+                    .orElse(e);
+        }
     }
 }

@@ -50,7 +50,7 @@
  */
 
 /**
- * @typedef {{name: string, owner: string, content: string, size: number, agentless: boolean}} OfferedFile
+ * @typedef {{name: string, owner: string, content: string, size: number, agentless: boolean, offeredAt?: string | null}} OfferedFile
  * @typedef {{owner: string, name: string, number: number, body: string, size: number, files: number, time: string,
  *   message: string, attributes: Record<string, string>, completeCopies: ?number}} Version
  * @typedef {{name: string, version: number}} Tag

@@ -1,6 +1,6 @@
 // The Browse view: every artifact, every file that a peer online offers, and a search inside pushed folders.
 
-import { count, size } from '/kit/format.js';
+import { ago, count, size } from '/kit/format.js';
 import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useMemo, useState } from '/kit/preact.js';
@@ -27,11 +27,13 @@ import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
 /**
  * An artifact's latest version, or a file with all the machines that offer it under one name. `agents` counts the owners that have an agent.
+ * `detail` tells files of one name apart.
  *
- * @typedef {{key: string, name: string, owners: string[], agents: number, content: string, size: number, version?: Version}} Row
+ * @typedef {{key: string, name: string, owners: string[], agents: number, content: string, size: number, version?: Version, detail?: string}} Row
  */
 
 const SEARCH_INTERVAL_MILLIS = 30_000;
+const SHORT_ID_DIGITS = 12;
 
 const KINDS = [
   { key: '', label: 'All' },
@@ -49,7 +51,7 @@ const COLUMNS = [
     render: (row, isNarrow) =>
       row.version
         ? html`<${Name} icon=${row.version.attributes.private ? 'lock' : 'package'} text=${isNarrow ? row.key : row.name} to=${linkTo(row.version)}><span class="muted">v${row.version.number}${row.version.attributes.private && ', private'}</span><//>`
-        : html`<${Name} icon="file" text=${row.name}>${row.agents === 0 && html`<span class="muted" title="Offered through the REST API. No agent serves this offer.">no agent</span>`}<//>`,
+        : html`<${Name} icon="file" text=${row.name}>${row.detail && html`<span class="muted">${row.detail}</span>`}${row.agents === 0 && html`<span class="muted" title="Offered through the REST API. No agent serves this offer.">no agent</span>`}<//>`,
   },
   { key: 'state', label: 'Status', width: '10.5rem', render: (row) => html`<${LocalState} content=${row.content} />` },
   { key: 'size', label: 'Size', width: '6rem', align: 'end', sort: (row) => row.size, render: (row) => size(row.size) },
@@ -175,11 +177,14 @@ function artifactRow(version) {
 
 /** @param {OfferedFile[]} offers */
 function fileRows(offers) {
+  const contents = new Map(offers.map(({ name, content }) => [name, content]));
+  const ambiguous = new Set(offers.filter(({ name, content }) => contents.get(name) !== content).map(({ name }) => name));
   /** @type {Map<string, Row>} */
   const rows = new Map();
-  for (const { name, owner, content, size: bytes, agentless } of offers) {
+  for (const { name, owner, content, size: bytes, agentless, offeredAt } of offers) {
     const key = `${content} ${name}`;
-    const row = rows.get(key) ?? { key, name, owners: [], agents: 0, content, size: bytes };
+    const detail = ambiguous.has(name) ? content.slice(0, SHORT_ID_DIGITS) + (offeredAt ? `, ${ago(offeredAt)}` : '') : '';
+    const row = rows.get(key) ?? { key, name, owners: [], agents: 0, content, size: bytes, detail };
     rows.set(key, row);
     if (row.owners.includes(owner)) continue;
     row.owners.push(owner);

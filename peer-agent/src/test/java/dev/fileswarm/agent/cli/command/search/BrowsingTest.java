@@ -47,6 +47,16 @@ class BrowsingTest {
         succeed(anna, "push", source, "ben");
         succeed(
                 anna,
+                "push",
+                new TestTree()
+                        .folder("a")
+                        .folder("b")
+                        .file("a/x.csv", "a")
+                        .file("b/x.csv", "b")
+                        .writeFolder(folder.resolve("twins"))
+                        .toString());
+        succeed(
+                anna,
                 "offer",
                 Files.writeString(anna.home().resolveSibling("results.csv"), "of anna")
                         .toString());
@@ -110,6 +120,30 @@ class BrowsingTest {
                 .contains("file-not-found", "did you mean anna/docs/lab/blot.md?");
         letTrackerFind("my blot.md");
         assertThat(ben.run("get", "my blot.md").err()).contains("did you mean 'anna/docs/my blot.md'?");
+    }
+
+    @Test
+    void a_path_without_its_owner_leads_to_the_whole_path() {
+        letTrackerFind("lab/blot.md");
+
+        assertThat(ben.run("get", "docs/lab/blot.md", "--json").err())
+                .contains("artifact-not-found", "did you mean anna/docs/lab/blot.md?");
+    }
+
+    @Test
+    void control_characters_are_replaced_in_the_saved_name(@TempDir Path into) {
+        succeed(ben, "get", "anna/docs/tab\tand\nline", "--into", into.toString());
+
+        assertThat(into.resolve("tab_and_line")).hasContent("tab\tand\nline");
+    }
+
+    @Test
+    void two_paths_of_one_name_are_not_taken_for_one_download(@TempDir Path into) {
+        var ran = ben.run("get", "anna/twins/a/x.csv", "anna/twins/b/x.csv", "--into", into.toString());
+
+        assertThat(ran.status()).isOne();
+        assertThat(ran.err()).contains("will not overwrite");
+        assertThat(into.resolve("x.csv")).hasContent("a");
     }
 
     @Test
