@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -67,7 +68,8 @@ public final class FolderEvents implements DirectoryChangeListener, Closeable {
         CompletableFuture<Void> watching = watcher.watchAsync(thread);
         if (watching.isCompletedExceptionally()) {
             close(); // other programs of this user need the watches that were taken
-            onFailure.accept(watching.exceptionNow());
+            Throwable failure = watching.exceptionNow();
+            onFailure.accept(Objects.requireNonNullElse(failure.getCause(), failure));
         }
     }
 
