@@ -62,6 +62,8 @@ class PageTest {
             share();
             subscribe();
             takeTurns();
+            keepCurrent();
+            exchangePrivateFiles();
             talk();
             assertThat(browser.consoleErrors()).isEmpty();
 
@@ -168,6 +170,8 @@ class PageTest {
         browser.click("button[aria-label='Download .profile']");
         awaitDownload("page-model/" + LAB + "/.profile");
         assertThat(into.resolve(".profile")).doesNotExist();
+        browser.click("nav a", "Transfers");
+        browser.await(ROW, "paula/page-model:v2/" + LAB + "/" + BLOT);
     }
 
     private void awaitDownload(String path) {
@@ -247,6 +251,59 @@ class PageTest {
         browser.await(ROW, "Unhealthy");
         browser.await(".notice", "<b>no answer</b>");
         pete.run("unsubscribe", "paula/page-model").expect(0);
+    }
+
+    private void keepCurrent() throws IOException {
+        Path diary = network.file("diary/monday.txt", 100, 9).getParent();
+        browser.click("nav a", "Sharing");
+        browser.click("button", "Push a folder");
+        pick(diary);
+        browser.click("dialog button", "Choose this folder");
+        browser.click("dialog input[name=watch]");
+        browser.click("dialog button", "Push");
+        browser.confirm("Done");
+        Files.writeString(diary.resolve("tuesday.txt"), "rain");
+        browser.await(ROW, "Current at v2");
+
+        Files.writeString(diary.resolve(".env"), "PASSWORD=example");
+        assertThat(browser.await("[role=alert]", "pete/diary is held").getText())
+                .contains(".env");
+        checkLook("agent-watch");
+        browser.click(".notice button", "Review");
+        browser.await("dialog [role=alert]", ".env");
+        browser.click("dialog button", "Push");
+        browser.confirm("Done");
+        browser.await(ROW, "Current at v3");
+
+        browser.click("button[aria-label='Stop keeping pete/diary current']");
+        browser.await("dialog", "pete/diary will no longer be kept current");
+        browser.confirm("Stop sharing");
+        browser.awaitGone(ROW, "pete/diary");
+    }
+
+    private void exchangePrivateFiles() throws IOException {
+        browser.click("button", "Offer files");
+        pick(network.file("letters/question.txt", 100, 10).getParent());
+        select("question.txt");
+        browser.await("dialog input[name=readers]").sendKeys("paula, @editors");
+        browser.click("dialog button", "Offer 1 selected");
+        browser.await("dialog", "Sent paula a message");
+        browser.await("dialog [role=alert]", "@editors");
+        browser.confirm("Done");
+        assertThat(browser.await(ROW, "pete/question.txt").getText())
+                .contains("paula")
+                .doesNotContain("Public");
+
+        String answer = "paula's <b>answer: 100%.txt"; // no artifact can have this name
+        paula.run("offer", network.file(answer, 100, 11).toString(), "--readers", "pete")
+                .expect(0);
+        browser.click("nav a", "Machines");
+        browser.click(".contacts a", "1 new");
+        browser.click(browser.await(".message", answer), "button");
+        awaitDownload(answer);
+        browser.awaitGone(".contacts a", "1 new");
+        browser.click("nav a", "Transfers");
+        browser.await("h1", "Transfers");
     }
 
     private void talk() {

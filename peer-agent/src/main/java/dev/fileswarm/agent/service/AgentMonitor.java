@@ -44,7 +44,7 @@ public interface AgentMonitor {
     /** Asks the tracker how many online peers hold all of a content. */
     int completeCopies(ContentId content) throws AgentException;
 
-    /** Returns the version that each listed download of a tree fetches, such as {@code anna/model:v7}, by its target's path. */
+    /** Returns what each listed download of a tree fetches, such as {@code anna/model:v7/data}, by its target's path. */
     Map<String, String> treeDownloads();
 
     /** Returns the verified chunks of a content on this machine. */

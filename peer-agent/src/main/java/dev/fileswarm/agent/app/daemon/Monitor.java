@@ -99,8 +99,11 @@ record Monitor(
     public Map<String, String> treeDownloads() {
         Map<String, String> references = new HashMap<>();
         for (FetchRequest request : jobs.requests()) {
-            if (request instanceof FetchRequest.Tree wanted)
-                references.put(request.target().toString(), wanted.tree().reference());
+            if (request instanceof FetchRequest.Tree wanted) {
+                String path = wanted.tree().path();
+                references.put(
+                        request.target().toString(), wanted.tree().reference() + (path.isEmpty() ? "" : "/" + path));
+            }
         }
         return references;
     }

@@ -5,20 +5,28 @@ import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeLines;
+import dev.fileswarm.agent.service.offer.OfferNotice;
 import dev.fileswarm.agent.service.people.Blocked;
 import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.agent.service.people.PrivateTalk;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** The routes of the People view: conversations, private links, blocks, and the agent's other notices. */
 @NullMarked
 record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
+    /** The {@code offers} are the files that messages announce, by message id. */
     record Overview(
-            List<String> online, List<PrivateTalk> privateLinks, List<Blocked> blocks, List<ChatMessage> messages) {}
+            List<String> online,
+            List<PrivateTalk> privateLinks,
+            List<Blocked> blocks,
+            List<ChatMessage> messages,
+            Map<String, OfferNotice> offers) {}
 
     /** An unread notice that is no message, with its text for people. */
     record Activity(long number, Instant at, String text, Notice notice) {}
@@ -38,9 +46,7 @@ record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
     }
 
     void addTo(PageApi api) {
-        api.query(
-                "people",
-                () -> new Overview(monitor.onlinePeers(), people.privateTalks(), people.blocks(), monitor.messages()));
+        api.query("people", this::overview);
         api.query("activity", this::activity);
         api.action("messages", Outgoing.class, this::send);
         api.call("broadcasts", String.class, people::broadcast);
@@ -50,6 +56,16 @@ record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
         api.action("unblocks", String.class, people::unblock);
         api.action("private/start", String.class, people::startPrivate);
         api.action("private/stop", String.class, people::stopPrivate);
+    }
+
+    private Overview overview() throws AgentException, IOException {
+        List<ChatMessage> messages = monitor.messages();
+        Map<String, OfferNotice> offers = new HashMap<>();
+        for (ChatMessage message : messages) {
+            if (!message.conversation().equals(ChatMessage.EVERYONE))
+                OfferNotice.parse(message.from(), message.text()).ifPresent(offer -> offers.put(message.id(), offer));
+        }
+        return new Overview(monitor.onlinePeers(), people.privateTalks(), people.blocks(), messages, offers);
     }
 
     private List<Activity> activity() throws AgentException, IOException {

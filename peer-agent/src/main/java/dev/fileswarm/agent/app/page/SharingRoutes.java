@@ -3,12 +3,14 @@ package dev.fileswarm.agent.app.page;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.PrivateOffers;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -75,10 +77,22 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         }
     }
 
+    /** Absolute paths of files, and the machines and groups that may read them. */
+    record PrivateOffer(List<String> paths, List<String> readers) {
+        PrivateOffer {
+            paths = List.copyOf(paths);
+            readers = List.copyOf(readers);
+        }
+    }
+
+    /** A file that its readers can now download with the command. */
+    record OfferedPrivately(String name, List<String> readers, List<String> notified, String command) {}
+
     /**
      * A folder or file to publish as {@code [OWNER/]NAME[:TAG]}. Without readers, the artifact keeps those that it has.
      *
      * @param accepted the concerns that the user has accepted; any other stops the push
+     * @param watch whether to keep it current from now on
      */
     record Push(
             String path,
@@ -86,7 +100,8 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
             String message,
             @Nullable List<String> readers,
             @Nullable PushOptions options,
-            @Nullable List<String> accepted) {
+            @Nullable List<String> accepted,
+            @Nullable Boolean watch) {
         Push {
             Objects.requireNonNull(path);
             Objects.requireNonNull(name);
@@ -97,6 +112,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
     void addTo(PageApi api) {
         api.query("served", this::served);
         api.stream("offers", Offer.class, (offer, events, _) -> offer(offer, events::accept));
+        api.stream("offers/private", PrivateOffer.class, (offer, events, _) -> offerPrivately(offer, events::accept));
         api.stream(
                 "pushes/preview",
                 Push.class,
@@ -134,6 +150,33 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         return agent.offer(new OfferRequest(paths, null, null, /* sha1= */ false, /* watch= */ false), listener);
     }
 
+    /** Fails only while nothing is offered, so that the page always learns what has been shared. */
+    private List<OfferedPrivately> offerPrivately(PrivateOffer offer, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        for (String path : offer.paths()) {
+            guard.requireReadable(FolderListing.absolute(path));
+            if (Files.isDirectory(Path.of(path)))
+                throw ErrorCode.FILE_REFUSED.exception(
+                        path + " is a folder", "select files, or name its readers under \"Push a folder\"");
+        }
+        List<OfferedPrivately> offered = new ArrayList<>();
+        for (String path : offer.paths()) {
+            try {
+                PrivateOffers.Result result =
+                        new PrivateOffers(agent).offer(FolderListing.absolute(path), offer.readers(), listener);
+                offered.add(new OfferedPrivately(
+                        result.notice().fileName(),
+                        result.readers(),
+                        result.notified(),
+                        result.notice().command()));
+            } catch (AgentException | IOException e) {
+                if (offered.isEmpty()) throw e;
+                listener.on(new AgentEvent.Warning(path + " was not offered: " + e.getMessage()));
+            }
+        }
+        return offered;
+    }
+
     private PushReport push(Push push, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         PushRequest request = requestFor(push);
@@ -142,7 +185,9 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
             listener.on(new AgentEvent.Note(
                     "The artifact is private now. Its earlier versions, and files unchanged since, were public."));
         }
-        return agent.trees().push(request, listener);
+        return Boolean.TRUE.equals(push.watch())
+                ? agent.trees().watch(request, WatchStatus.DEFAULT_KEEP, listener)
+                : agent.trees().push(request, listener);
     }
 
     private PushRequest requestFor(Push push) throws AgentException, IOException {

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.TrafficStatus;
 import dev.fileswarm.agent.service.Upload;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
@@ -28,6 +29,7 @@ record StatusRoutes(
             List<DownloadStatus> downloads,
             Map<String, String> treeDownloads,
             List<Upload> uploads,
+            List<WatchStatus> watches,
             long unreadMessages,
             long tableRevision,
             String downloadFolder,
@@ -51,6 +53,7 @@ record StatusRoutes(
                 agent.downloads().list(),
                 monitor.treeDownloads(),
                 monitor.uploads(),
+                agent.trees().watches(),
                 agent.people().unread().stream()
                         .filter(entry -> entry.notice().isTalk())
                         .count(),

@@ -44,11 +44,13 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
      *
      * @param tag the tag under which the page showed that version; null for none
      * @param root the file or folder that is saved under its own name; null or empty for the artifact
+     * @param saveAs null for the root's own name
      */
     record WantedTree(
             String reference,
             @Nullable String tag,
             @Nullable String root,
+            @Nullable String saveAs,
             List<String> paths,
             String folder,
             boolean force) {
@@ -105,12 +107,13 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
         if (wanted.tag() != null) chosen = chosen.withSelector(new Reference.Tag(wanted.tag()));
         List<String> include = wanted.paths().stream().map(TreeListing::pattern).toList();
         String root = Objects.requireNonNullElse(wanted.root(), "");
+        String ownName = new PathReference(chosen, root).name();
         return begin(new FetchRequest.Tree(
                 version.body(),
                 TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false)
                         .at(root)
                         .chosenBy(chosen, /* released= */ false),
-                target(new PathReference(chosen, root).name(), wanted.folder(), wanted.force()),
+                target(Objects.requireNonNullElse(wanted.saveAs(), ownName), wanted.folder(), wanted.force()),
                 FetchOptions.DEFAULT));
     }
 

@@ -41,6 +41,7 @@ export function App() {
   /** @type {Record<string, number>} */
   const counts = {
     transfers: agent.downloads.filter((download) => download.state === 'running').length,
+    sharing: agent.watches.filter((watch) => watch.state === 'held').length,
     people: agent.unreadMessages,
   };
   const nav = SECTIONS.map(({ key, label, icon }) => ({

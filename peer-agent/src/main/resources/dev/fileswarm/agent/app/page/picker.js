@@ -25,8 +25,9 @@ import { ActionButton } from '/page/widgets.js';
  * @param {boolean} [props.withFiles] whether entries can be selected; without a selection, the open folder is chosen
  * @param {(paths: string[]) => Promise<unknown>} props.onChoose
  * @param {() => void} props.onClose
+ * @param {import('/kit/preact.js').View} [props.children] further fields
  */
-export function Picker({ title, start, action, withFiles = false, onChoose, onClose }) {
+export function Picker({ title, start, action, withFiles = false, onChoose, onClose, children }) {
   const [typed, setTyped] = useState(start);
   const [listing, setListing] = useState(/** @type {?Listing} */ (null));
   const [problem, setProblem] = useState('');
@@ -102,6 +103,7 @@ export function Picker({ title, start, action, withFiles = false, onChoose, onCl
         empty=${html`<${Empty} icon="folder" title=${withFiles ? 'This folder is empty' : 'No subfolders'}>Hidden entries are not listed.<//>`}
       />`}
     </div>
+    ${children}
   <//>`;
 }
 

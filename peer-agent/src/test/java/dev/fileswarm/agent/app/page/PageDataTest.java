@@ -184,6 +184,26 @@ class PageDataTest {
     }
 
     @Test
+    void a_private_offer_refuses_the_home_a_folder_and_an_empty_list_of_readers() throws Exception {
+        Path letters = Files.createDirectory(folder.resolve("letters"));
+        String letter = Files.writeString(letters.resolve("letter"), "text").toString();
+        try (OpenPage page = open("anna")) {
+            Path inHome = Files.writeString(agents.home("anna").resolve("note"), "text");
+            Map.of(
+                            "not-permitted",
+                                    Map.of("paths", List.of(letter, inHome.toString()), "readers", List.of("bob")),
+                            "file-refused",
+                                    Map.of("paths", List.of(letter, letters.toString()), "readers", List.of("bob")),
+                            "usage", Map.of("paths", List.of(letter), "readers", List.of()))
+                    .forEach((code, offer) -> assertThat(page.post("offers/private", offer)
+                                    .path("code")
+                                    .asString())
+                            .isEqualTo(code));
+            assertThat(page.get("served")).isEmpty();
+        }
+    }
+
+    @Test
     void a_tree_is_listed_and_fetched_in_part() throws Exception {
         Path source = Files.createDirectories(folder.resolve("source/data"));
         Files.writeString(source.resolve("a [1]*.txt"), "one");

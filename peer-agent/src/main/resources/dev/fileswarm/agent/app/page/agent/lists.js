@@ -31,9 +31,9 @@ export function useArtifacts() {
 
 /** @returns {LiveList<Served[]>} */
 export function useServed() {
-  const { status, downloads } = useAgent();
+  const { status, downloads, watches } = useAgent();
   const finished = downloads.filter((download) => download.state === 'finished').length;
-  return useList('served', `${status.shares} ${finished}`, { isRevisionExact: false });
+  return useList('served', `${status.shares} ${finished} ${watches.map((watch) => watch.version)}`, { isRevisionExact: false });
 }
 
 /**

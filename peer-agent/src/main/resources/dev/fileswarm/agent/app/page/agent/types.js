@@ -8,6 +8,7 @@
  * @property {Download[]} downloads
  * @property {Record<string, string>} treeDownloads
  * @property {Upload[]} uploads
+ * @property {Watch[]} watches
  * @property {number} unreadMessages
  * @property {number} tableRevision
  * @property {string} downloadFolder
@@ -61,12 +62,16 @@
  * @typedef {{name: string, path: string, artifact: string, copies: {reference: string, path: string}[], workingCopy: ?WorkingCopy,
  *   versions: number[], isPrivate: ?boolean, readers: ?string[], writers: ?string[], edited: ?number, tagVersion: ?number,
  *   hasNewer: ?boolean}} ServedFolder
+ * @typedef {{path: string, artifact: string, tag: string, version: number, state: 'current' | 'pending' | 'waiting' | 'held',
+ *   problem: ?string, advice: string, polling: ?string}} Watch
  */
 
 /**
  * @typedef {{id: string, conversation: string, from: string, text: string, sentAt: string, isPrivate: boolean,
- *   unreadNotice: ?number}} Message
- * @typedef {{online: string[], privateLinks: {peer: string}[], blocks: {name: string}[], messages: Message[]}} People
+ *   unreadNotice: ?number, offer?: OfferNotice}} Message the page adds `offer` from `offers`
+ * @typedef {{artifact: string, fileName: string}} OfferNotice
+ * @typedef {{online: string[], privateLinks: {peer: string}[], blocks: {name: string}[], messages: Message[],
+ *   offers: Record<string, OfferNotice>}} People
  * @typedef {{number: number, at: string, text: string, notice: any}} Activity
  */
 

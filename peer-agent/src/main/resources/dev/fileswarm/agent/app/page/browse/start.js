@@ -11,7 +11,7 @@ import { Refusal, post } from '/page/agent/api.js';
 /**
  * An offered file, or an artifact's version with the paths to fetch (all of it if there are none). A `root` is saved in the artifact's place.
  *
- * @typedef {{name: string, content: string} | {name: string, reference: string, tag?: string, root?: string, paths: string[]}} Wanted
+ * @typedef {{name: string, content: string} | {name: string, reference: string, tag?: string, root?: string, saveAs?: string, paths: string[]}} Wanted
  */
 
 // Each download has its own connections and open files.
@@ -62,7 +62,7 @@ async function start(item, folder) {
   /** @param {boolean} force */
   const begin = (force) =>
     'reference' in item
-      ? post('downloads/tree', { reference: item.reference, tag: item.tag, root: item.root, paths: item.paths, folder, force })
+      ? post('downloads/tree', { reference: item.reference, tag: item.tag, root: item.root, saveAs: item.saveAs, paths: item.paths, folder, force })
       : post('downloads', { content: item.content, name: item.name, folder, force });
   try {
     await begin(false);

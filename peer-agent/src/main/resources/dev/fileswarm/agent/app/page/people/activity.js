@@ -26,7 +26,7 @@ export function ActivityLog() {
       ${data.toReversed().map(
         ({ number, at, text, notice }) => html`<li key=${number}>
           <time class="muted">${moment(at)}</time>
-          <span class="wrap">${WARNINGS.has(notice.type) && html`<${Badge} tone="warning">Warning<//> `}${text}</span>
+          <span class="wrap">${(WARNINGS.has(notice.type) || notice.needsAttention) && html`<${Badge} tone="warning">Warning<//> `}${text}</span>
         </li>`,
       )}
     </ol>

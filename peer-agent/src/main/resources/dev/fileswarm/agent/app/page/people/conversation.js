@@ -9,9 +9,10 @@ import { Empty } from '/kit/status.js';
 import { attempt, toast } from '/kit/toast.js';
 import { post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
+import { startDownloads } from '/page/browse/start.js';
 import { ActionButton } from '/page/widgets.js';
 
-/** @import { Message } from '/page/agent/types.js' */
+/** @import { Message, OfferNotice } from '/page/agent/types.js' */
 
 /**
  * A peer, or everyone. The key is the name in lower case.
@@ -109,13 +110,27 @@ function Messages({ contact: { key, messages }, refresh }) {
     <//>`}
     ${messages.map(
       (message) => html`<div key=${message.id} class=${`message ${message.from === agent.status.name ? 'is-own' : ''}`}>
-        <p dir="auto">${message.text}</p>
+        ${message.offer ? html`<${SharedFile} offer=${message.offer} isOwn=${message.from === agent.status.name} />` : html`<p dir="auto">${message.text}</p>`}
         <small>
           ${message.from} · <time>${moment(message.sentAt)}</time>${message.isPrivate && html` · <${Icon} name="lock" /> private`}
         </small>
       </div>`,
     )}
   </div>`;
+}
+
+/** @param {{offer: OfferNotice, isOwn: boolean}} props */
+function SharedFile({ offer: { artifact, fileName }, isOwn }) {
+  const agent = useAgent();
+  const download = () => startDownloads(agent, [{ name: fileName, reference: artifact, saveAs: fileName, paths: [] }]);
+  return html`
+    <p>Shared a file: <b><bdi>${fileName}</bdi></b></p>
+    ${!isOwn &&
+    html`<div class="toolbar">
+      <${ActionButton} kind="primary small" icon="download" label=${`Download ${fileName}`} action=${download}>Download<//>
+      <a href=${href(['browse', ...artifact.split('/')])}>Details</a>
+    </div>`}
+  `;
 }
 
 /** @param {Props} props */

@@ -101,7 +101,7 @@ function ContactLink({ contact, isOpen }) {
  * @param {string} [opened] a peer that is listed even if nothing is known of it
  * @returns {Contact[]}
  */
-function contactsOf({ online, privateLinks, blocks, messages }, self, opened) {
+function contactsOf({ online, privateLinks, blocks, messages, offers }, self, opened) {
   /** @type {Map<string, Contact>} */
   const contacts = new Map();
 
@@ -115,7 +115,7 @@ function contactsOf({ online, privateLinks, blocks, messages }, self, opened) {
   for (const name of online) contact(name).isOnline = true;
   for (const { peer } of privateLinks) contact(peer).hasPrivateLink = true;
   for (const { name } of blocks) contact(name).isBlocked = true;
-  for (const message of messages) contact(message.conversation).messages.push(message);
+  for (const message of messages) contact(message.conversation).messages.push({ ...message, offer: offers[message.id] });
   if (opened) contact(opened);
   const everyone = { ...contact(EVERYONE), name: 'Everyone' };
   contacts.delete(EVERYONE);

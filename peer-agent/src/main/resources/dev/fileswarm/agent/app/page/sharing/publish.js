@@ -1,4 +1,4 @@
-// The dialogs that offer files and push a folder.
+// The dialog that pushes a folder.
 
 import { Command } from '/kit/copy.js';
 import { Dialog } from '/kit/dialog.js';
@@ -10,7 +10,6 @@ import { get, post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Picker } from '/page/picker.js';
 import { TaskDialog } from '/page/sharing/task.js';
-import { ActionButton } from '/page/widgets.js';
 
 /** @import { PushOptions, ServedFolder, Version, WorkingCopy } from '/page/agent/types.js' */
 
@@ -30,25 +29,6 @@ const DEFAULT_OPTIONS = { exclude: [], links: 'INSIDE_ONLY', snapshot: false };
 const RISKY_EDITS = { SMALL_FILES: 'a file of 1 MiB or more', NONE: 'the folder' };
 
 /** @param {Props} props */
-export function OfferDialog({ onUpdate, onClose }) {
-  const { downloadFolder } = useAgent();
-  const [paths, setPaths] = useState(/** @type {?string[]} */ (null));
-  const [source, setSource] = useState(/** @type {?Source} */ (null));
-  if (source) return html`<${PushForm} source=${source} onUpdate=${onUpdate} onClose=${onClose} />`;
-  if (!paths) return html`<${Picker} title="Offer files" start=${downloadFolder} action="Offer" withFiles onChoose=${setPaths} onClose=${onClose} />`;
-  const instead = paths.length === 1 && html`<${ActionButton} action=${() => sourceAt(paths[0]).then(setSource)}>Push instead<//>`;
-  return html`<${TaskDialog} title="Offer files" route="offers" anyway="Offer anyway" instead=${instead} request=${{ paths }} outcome=${offerOutcome} onClose=${onClose} />`;
-}
-
-/** @param {{offered: number, alreadyOffered: number, refused: number}} report */
-function offerOutcome({ offered, alreadyOffered, refused }) {
-  const others = [alreadyOffered && `${count(alreadyOffered, 'file')} already offered.`, refused && `${count(refused, 'file')} refused.`];
-  return html`<${Notice} tone=${refused ? 'warning' : 'success'} title=${`Offered ${count(offered, 'file')}`}>
-    ${others.filter(Boolean).join(' ') || 'Machines find offered files while this agent runs.'}
-  <//>`;
-}
-
-/** @param {Props} props */
 export function PushDialog({ onUpdate, onClose }) {
   const { downloadFolder } = useAgent();
   const [source, setSource] = useState(/** @type {?Source} */ (null));
@@ -61,15 +41,15 @@ export function PushDialog({ onUpdate, onClose }) {
  * @param {string} path
  * @returns {Promise<Source>}
  */
-async function sourceAt(path) {
+export async function sourceAt(path) {
   /** @type {WorkingCopy[]} */
   const copies = (await post('folders/at', path)).filter(isRoot);
   return { path, own: copies.find((candidate) => candidate.isPrivate) ?? copies.at(0) };
 }
 
 /** @param {Props & {source: Source}} props */
-function PushForm({ source: { path, own }, onUpdate, onClose }) {
-  const [request, setRequest] = useState({ path, name: own ? targetOf(own) : suggestName(path), message: '', readers: '' });
+export function PushForm({ source: { path, own }, onUpdate, onClose }) {
+  const [request, setRequest] = useState({ path, name: own ? targetOf(own) : suggestName(path), message: '', readers: '', watch: false });
   const [options, setOptions] = useState(own?.lastPush ?? DEFAULT_OPTIONS);
   const [isStarted, setStarted] = useState(false);
   const [nameProblem, setNameProblem] = useState('');
@@ -81,12 +61,11 @@ function PushForm({ source: { path, own }, onUpdate, onClose }) {
   }
 
   if (isStarted) {
-    const readers = request.readers.trim() ? request.readers.trim().split(/[\s,]+/) : null;
-    const push = { ...request, readers, options: { ...options, exclude: options.exclude.filter(Boolean) } };
+    const push = { ...request, readers: parseReaders(request.readers), options: { ...options, exclude: options.exclude.filter(Boolean) } };
     const instead = own && html`<${UpdateButton} copy=${own} onUpdate=${onUpdate} />`;
     return html`<${PushTask} title="Push a folder" request=${push} instead=${instead} onBadName=${askAgain} onClose=${onClose} />`;
   }
-  const edit = (/** @type {any} */ { target }) => setRequest({ ...request, [target.name]: target.value });
+  const edit = (/** @type {any} */ { target }) => setRequest({ ...request, [target.name]: target.type === 'checkbox' ? target.checked : target.value });
   const editExclude = (/** @type {any} */ { target }) => setOptions({ ...options, exclude: target.value.split('\n') });
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Push</button>`;
   return html`<${Dialog} title="Push a folder" onClose=${onClose} onSubmit=${() => setStarted(true)} actions=${actions}>
@@ -98,12 +77,32 @@ function PushForm({ source: { path, own }, onUpdate, onClose }) {
     <label class="field">Leave out (optional, one pattern a line) <textarea name="exclude" rows="2" spellcheck=${false} value=${options.exclude.join('\n')} onInput=${editExclude} /></label>
     <label class="field">Readers (optional) <input name="readers" placeholder="@gpu, ben" spellcheck=${false} value=${request.readers} onInput=${edit} /></label>
     <p class="muted">Naming readers makes the artifact private for good, and replaces those that it has. If you name none, an artifact keeps its readers, and a new one is open to every machine.</p>
+    <${WatchOption} path=${own?.path ?? path} target=${request.name} checked=${request.watch} onChange=${edit} />
   <//>`;
 }
 
-/** @param {{title: string, request: {options: ?PushOptions}, onBadName?: (reason: string) => void, onClose: () => void}} props */
+/**
+ * @param {string} text
+ * @returns {?string[]} null for a blank text
+ */
+export function parseReaders(text) {
+  return text.trim() ? text.split(/[\s,]+/).filter(Boolean) : null;
+}
+
+/**
+ * The checkbox `watch`, which gets any further properties. A watched folder has none, since a new watch would reset its settings.
+ *
+ * @param {{path: string, target: string}} props
+ */
+export function WatchOption({ path, target, ...input }) {
+  const isWatched = useAgent().watches.some((watch) => watch.path === path && targetOf(watch) === target);
+  if (isWatched) return html`<p class="muted">This folder is kept current. After this push, its changes are pushed automatically.</p>`;
+  return html`<label class="option"><input type="checkbox" name="watch" ...${input} />Keep it current: push every change, and keep only the last few of those versions</label>`;
+}
+
+/** @param {{title: string, request: {options: ?PushOptions, watch: boolean}, onBadName?: (reason: string) => void, onClose: () => void}} props */
 export function PushTask(props) {
-  const outcome = (/** @type {any} */ report) => pushOutcome(report, props.request.options ?? DEFAULT_OPTIONS);
+  const outcome = (/** @type {any} */ report) => pushOutcome(report, props.request.options ?? DEFAULT_OPTIONS, props.request.watch);
   return html`<${TaskDialog} ...${props} route="pushes" anyway="Push anyway" outcome=${outcome} />`;
 }
 
@@ -128,7 +127,7 @@ export function isRoot({ parts }) {
   return parts.every((part) => part.path === '');
 }
 
-/** @param {WorkingCopy} copy */
+/** @param {{artifact: string, tag: string}} copy */
 export function targetOf({ artifact, tag }) {
   return tag === 'latest' ? artifact : `${artifact}:${tag}`;
 }
@@ -148,8 +147,9 @@ export function describeOptions({ exclude, links, snapshot }) {
  * @param {{version: Version, created: boolean, cached: string, warning: ?string,
  *   summary: Record<'likelySecrets' | 'restricted' | 'incomplete', {count: number, paths: string[]}>}} report
  * @param {PushOptions} options
+ * @param {boolean} isWatched
  */
-function pushOutcome({ version, created, cached, warning, summary: { likelySecrets, restricted, incomplete } }, { snapshot }) {
+function pushOutcome({ version, created, cached, warning, summary: { likelySecrets, restricted, incomplete } }, { snapshot }, isWatched) {
   const secretCount = likelySecrets.count + restricted.count;
   const reference = `${version.owner}/${version.name}:v${version.number}`;
   return html`
@@ -157,7 +157,8 @@ function pushOutcome({ version, created, cached, warning, summary: { likelySecre
       ${count(version.files, 'file')}, ${size(version.size)}. ${version.attributes.private ? 'Only its readers can' : 'Other machines'} get it with this command.
     <//>
     <${Command} text=${`fileswarm get ${reference}`} />
-    ${!snapshot && RISKY_EDITS[cached] && html`<p class="muted">Editing ${RISKY_EDITS[cached]} can make this version unavailable from this machine.</p>`}
+    ${isWatched && html`<p>The agent now pushes every change, also after a restart. Machines that subscribe get each version.</p>`}
+    ${!snapshot && !isWatched && RISKY_EDITS[cached] && html`<p class="muted">Editing ${RISKY_EDITS[cached]} can make this version unavailable from this machine.</p>`}
     ${warning && html`<${Notice} tone="warning"><span class="wrap">${warning}</span><//>`}
     ${incomplete.count > 0 &&
     html`<${Notice} tone="warning" title="These files look incomplete"><span class="wrap">${incomplete.paths.join(', ')}</span><//>`}

@@ -16,12 +16,16 @@ import { useServed } from '/page/agent/lists.js';
 import { useAgent } from '/page/agent/state.js';
 import { ShareButtons } from '/page/browse/share.js';
 import { Folders } from '/page/sharing/folders.js';
-import { OfferDialog, PushDialog } from '/page/sharing/publish.js';
+import { OfferDialog } from '/page/sharing/offer.js';
+import { PushDialog } from '/page/sharing/publish.js';
 import { Subscriptions } from '/page/sharing/subscriptions.js';
-import { UpdateDialog } from '/page/sharing/turns.js';
+import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
+import { Watches } from '/page/sharing/watches.js';
 import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
-/** @import { Served, WorkingCopy } from '/page/agent/types.js' */
+/** @import { Served, Watch, WorkingCopy } from '/page/agent/types.js' */
+
+/** @typedef {Pick<Served, 'origin' | 'isTree' | 'name' | 'path'>} Withdrawn */
 
 const MAX_NAMED = 5;
 
@@ -46,7 +50,8 @@ export function SharingView({ tab }) {
     reload();
   }
   const update = (/** @type {WorkingCopy} */ copy) => setDialog({ type: UpdateDialog, copy });
-  const shared = data ? html`<${Shared} items=${data} reload=${reload} />` : html`<${Pending} what="the shared files" error=${error} />`;
+  const push = (/** @type {WorkingCopy} */ copy) => setDialog({ type: PushAgainDialog, copy });
+  const shared = data ? html`<${Shared} items=${data} reload=${reload} onPush=${push} />` : html`<${Pending} what="the shared files" error=${error} />`;
   return html`
     <${ViewHeader} title="Sharing" subtitle=${totals}>
       <button type="button" onClick=${() => setDialog({ type: OfferDialog })}><${Icon} name="file" />Offer files</button>
@@ -74,9 +79,9 @@ function totalsOf(items) {
   return `This machine serves ${parts.filter(Boolean).join(', and ')}`;
 }
 
-/** @param {{items: Served[], reload: () => void}} props */
-function Shared({ items, reload }) {
-  const { hasGateway, gatewayCacheBytes } = useAgent();
+/** @param {{items: Served[], reload: () => void, onPush: (copy: WorkingCopy) => void}} props */
+function Shared({ items, reload, onPush }) {
+  const { hasGateway, gatewayCacheBytes, watches } = useAgent();
   const query = useRoute().params.get('q') ?? '';
   const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
   const copies = useMemo(() => items.filter((item) => item.isTree), [items]);
@@ -86,19 +91,30 @@ function Shared({ items, reload }) {
   }, [items, query]);
   const chosen = useMemo(() => rows.filter((item) => selected.has(keyOf(item))), [rows, selected]);
 
-  /** @param {Served[]} withdrawn */
+  /** @param {Withdrawn[]} withdrawn */
   async function stopSharing(withdrawn) {
-    if (!(await confirmWithdrawal(withdrawn, items))) return;
+    if (!(await confirmWithdrawal(withdrawn, items, watches))) return;
     const paths = new Set(withdrawn.map((item) => (item.origin === 'snapshot' ? item.name : item.path)));
     const stopped = await post('withdrawals', { paths: [...paths] });
     toast(`Stopped sharing ${count(stopped, 'item')}.`);
     setSelected(new Set());
     reload();
   }
+
+  /**
+   * A held watch may serve nothing, as after an unmount.
+   *
+   * @param {Watch} watch
+   */
+  function stopWatch({ artifact, path }) {
+    const served = copies.filter((copy) => copy.origin === 'pushed' && copy.path === path);
+    return stopSharing(served.length > 0 ? served : [{ origin: 'pushed', isTree: true, name: artifact, path }]);
+  }
   const columns = useMemo(() => columnsFor(stopSharing), [items]);
 
   return html`
     ${hasGateway && html`<${Notice}>The gateway's cache uses ${size(gatewayCacheBytes)}. Machines download from it too.<//>`}
+    <${Watches} onPush=${onPush} onStop=${stopWatch} />
     <div class="toolbar">
       <${SearchField} label="Search shared files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
       ${chosen.length > 0 && html`<${ActionButton} icon="close" action=${() => stopSharing(chosen)}>Stop sharing ${chosen.length} selected<//>`}
@@ -126,19 +142,22 @@ function Shared({ items, reload }) {
 }
 
 /**
- * @param {Served[]} withdrawn
+ * @param {Withdrawn[]} withdrawn
  * @param {Served[]} all
+ * @param {Watch[]} watches
  */
-function confirmWithdrawal(withdrawn, all) {
+function confirmWithdrawal(withdrawn, all, watches) {
   // The agent withdraws by path, which covers everything below a folder.
   const folders = withdrawn.filter((item) => item.isTree && item.origin !== 'snapshot').map((item) => `${item.path}/`);
   const named = new Set(withdrawn);
   const below = all.filter(
     (item) => !named.has(item) && item.origin !== 'snapshot' && folders.some((folder) => `${item.path}/`.startsWith(folder)),
   );
+  const ended = watches.filter((watch) => folders.some((folder) => `${watch.path}/`.startsWith(folder)));
   const sentences = [
     withdrawn.length <= MAX_NAMED && `Machines will no longer get ${withdrawn.map((item) => item.name).join(', ')} from this machine.`,
     below.length > 0 && `This includes ${count(below.length, 'other item')} in the same folder.`,
+    ended.length > 0 && `${ended.map((watch) => watch.artifact).join(', ')} will no longer be kept current.`,
     withdrawn.some((item) => item.origin === 'snapshot')
       ? 'A snapshot is deleted, and may be the last copy of its version.'
       : 'The files stay on disk.',

@@ -43,8 +43,12 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
     if (event.type === 'note') warn(sentence(event.text));
   }
 
-  /** @param {unknown} result */
-  function succeed(result) {
+  /**
+   * @param {unknown} result
+   * @param {string[]} concerns those that have not stopped the call
+   */
+  function succeed(result, concerns) {
+    concerns.filter((text) => !accepted?.includes(text)).forEach(warn);
     setEnding(outcome(result));
     setStep(next?.(result) ?? null);
   }
@@ -73,7 +77,7 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
     const call = new AbortController();
     const concerns = /** @type {string[]} */ ([]);
     const listen = (/** @type {any} */ event) => (event.type === 'warning' ? concerns.push(event.text) : onEvent(event));
-    post(route, { ...request, accepted }, { signal: call.signal, onEvent: listen }).then(succeed, (error) => fail(error, concerns));
+    post(route, { ...request, accepted }, { signal: call.signal, onEvent: listen }).then((result) => succeed(result, concerns), (error) => fail(error, concerns));
     return () => call.abort();
   }, [accepted]);
 

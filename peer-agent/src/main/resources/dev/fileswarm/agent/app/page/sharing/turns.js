@@ -3,7 +3,7 @@
 import { count, number } from '/kit/format.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
-import { PushTask, UpdateButton, describeOptions, targetOf } from '/page/sharing/publish.js';
+import { PushTask, UpdateButton, WatchOption, describeOptions, targetOf } from '/page/sharing/publish.js';
 import { TaskDialog, Warnings } from '/page/sharing/task.js';
 
 /** @import { Version, WorkingCopy } from '/page/agent/types.js' */
@@ -18,7 +18,7 @@ const KINDS = /** @type {const} */ (['added', 'changed', 'removed']);
 
 /** @param {{copy: WorkingCopy, onUpdate: (copy: WorkingCopy) => void, onClose: () => void}} props */
 export function PushAgainDialog({ copy, onUpdate, onClose }) {
-  const [consent, setConsent] = useState(/** @type {?{message: string, accepted: string[]}} */ (null));
+  const [consent, setConsent] = useState(/** @type {?{message: string, watch: boolean, accepted: string[]}} */ (null));
   const request = { path: copy.path, name: targetOf(copy), message: '', options: copy.lastPush };
   const task = { title: `Push ${request.name} again`, instead: html`<${UpdateButton} copy=${copy} onUpdate=${onUpdate} />`, onClose };
   if (consent) return html`<${PushTask} ...${task} request=${{ ...request, ...consent }} />`;
@@ -29,12 +29,13 @@ export function PushAgainDialog({ copy, onUpdate, onClose }) {
     <${Warnings} texts=${[...concerns, ...warnings]} />
     ${changeList('Your edits', [changes]) ?? html`<p>No file is edited.</p>`}
     <label class="field">Message (optional) <input name="message" /></label>
+    <${WatchOption} path=${copy.path} target=${request.name} />
   `;
   /** @param {PushPreview} preview */
   const next = ({ concerns }) => ({
     label: concerns.length > 0 ? 'Push anyway' : 'Push',
     danger: concerns.length > 0,
-    run: (/** @type {FormData} */ fields) => setConsent({ message: String(fields.get('message')), accepted: concerns }),
+    run: (/** @type {FormData} */ fields) => setConsent({ message: String(fields.get('message')), watch: fields.has('watch'), accepted: concerns }),
   });
   return html`<${TaskDialog} ...${task} route="pushes/preview" request=${request} outcome=${outcome} next=${next} />`;
 }
