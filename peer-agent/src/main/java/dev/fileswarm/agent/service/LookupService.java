@@ -39,6 +39,11 @@ public interface LookupService {
     /** Searches inside pushed folders. Empty if the tracker is too old for that. */
     Optional<FoundPaths> paths(OfferFilter filter, int limit) throws AgentException, IOException;
 
+    /** Like {@link #paths}, with words as the only filter. */
+    default Optional<FoundPaths> searchPaths(String words, int limit) throws AgentException, IOException {
+        return paths(OfferFilter.ofWords(words), limit);
+    }
+
     /** Returns the first offers of online machines whose names have the words; all of them for a blank text. */
     default List<FileRow> search(String words, int limit) throws AgentException, IOException {
         return offers((words.isBlank() ? OfferFilter.ALL : OfferFilter.ofWords(words)).onlyOnline(), limit)

@@ -12,8 +12,6 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.agent.service.offer.FileRow;
-import dev.fileswarm.agent.tracker.artifact.FoundPaths;
-import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -97,7 +95,12 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
                 "files",
                 () -> new FileList(OfferedFile.of(agent.people().table().rows()), monitor.isTableTruncated()));
         api.call("search", String.class, words -> OfferedFile.of(agent.lookups().search(words, MAX_SEARCH_RESULTS)));
-        api.call("paths", String.class, this::paths);
+        api.call(
+                "paths",
+                String.class,
+                words -> agent.lookups()
+                        .searchPaths(words, MAX_SEARCH_RESULTS)
+                        .orElseThrow(BrowseRoutes::trackerTooOld));
         api.call("copies", Contents.class, contents -> copies.of(parse(contents.ids())));
         api.call("gateway/links", LinkTarget.class, target -> agent.gateway().link(target.toRequest()));
         api.query("artifacts", monitor::artifacts);
@@ -111,12 +114,10 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         return UserInput.parse(() -> ids.stream().map(ContentId::parse).toList(), ErrorCode.BAD_CONTENT_ID, "");
     }
 
-    private FoundPaths paths(String words) throws AgentException, IOException {
-        return agent.lookups()
-                .paths(OfferFilter.ofWords(words), MAX_SEARCH_RESULTS)
-                .orElseThrow(() -> ErrorCode.TRACKER_TOO_OLD.exception(
-                        "the tracker is too old to search inside pushed folders",
-                        "open an artifact to see its files, or ask the operator to upgrade the tracker"));
+    private static AgentException trackerTooOld() {
+        return ErrorCode.TRACKER_TOO_OLD.exception(
+                "the tracker is too old to search inside pushed folders",
+                "open an artifact to see its files, or ask the operator to upgrade the tracker");
     }
 
     private Readers readers(String artifact) throws AgentException, IOException {
