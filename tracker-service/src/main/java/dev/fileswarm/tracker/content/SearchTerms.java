@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,35 +29,16 @@ final class SearchTerms {
     /** Bounds the terms of a name that changes case often, such as base64 text, or that joins many words. */
     private static final int MAX_WORD_PARTS = 24;
 
-    /** Han, kana with its length mark, Korean (which joins compounds), and the scripts of Southeast Asia. */
-    private static final String UNSPACED =
-            "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}ー\\p{IsHangul}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}";
+    private static final int MAX_COMPOUND_WORDS = 4;
 
-    // Both classes settle ASCII first, because looking up a character's script is slow.
-    private static final String UNSPACED_LETTER = "[\\P{ASCII}&&[\\p{L}\\p{N}]&&[" + UNSPACED + "]]";
-    private static final String SPACED_LETTER = "[\\p{Alnum}[\\p{L}\\p{N}&&[^" + UNSPACED + "]]]";
-    private static final String SPACED_WORD = SPACED_LETTER + "[" + SPACED_LETTER + "\\p{M}]*+";
-    private static final Pattern RUN =
-            Pattern.compile("(?<unspaced>" + UNSPACED_LETTER + "[" + UNSPACED_LETTER + "\\p{M}]*)|" + SPACED_WORD);
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}\\p{M}]*");
     private static final Pattern UNFOLDED_WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
-    /** The positions in fooBar, HTTPServer, foo2 and 2foo. */
-    private static final Pattern PART_START =
-            Pattern.compile("(?<=[\\p{Ll}\\p{M}])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})"
-                    + "|(?<=[\\p{L}\\p{M}])(?=\\p{Nd})|(?<=\\p{Nd})(?=\\p{L})");
-
     /** A dash, an underscore, an apostrophe, a dot that does not start the extension, or a space before a number. */
-    private static final String JOINER = "(?:[\\p{Pd}_'’]|\\.(?!\\p{L}\\p{Alnum}*$)| (?=\\d))";
-
-    /** A word, and up to three more that are joined to it. These are in a lookahead, so each starts a match of its own. */
-    private static final Pattern COMPOUND =
-            Pattern.compile(SPACED_WORD + "(?=(?<rest>(?:" + JOINER + SPACED_WORD + "){0,3}))");
-
-    private static final Pattern PUNCTUATION = Pattern.compile("[\\p{P} ]");
+    private static final Pattern JOINER = Pattern.compile("[\\p{Pd}_'’]|\\.(?!\\p{L}\\p{Alnum}*$)| (?=\\d)");
 
     /** The parts of a hash mean nothing, and would match most short queries. */
-    private static final Pattern HASH = Pattern.compile("(?=.*\\d)\\p{XDigit}{12,}");
+    private static final Pattern HASH = Pattern.compile("(?=\\p{XDigit}{12})[a-fA-F]*+\\d\\p{XDigit}*");
 
     /**
      * What people leave out when they type: accents, Hebrew and Arabic vowel points, the soft hyphen, the tatweel and the
@@ -69,23 +51,16 @@ final class SearchTerms {
 
     /** Returns the terms to store for a name. */
     static List<String> ofName(String name) {
-        String composed = Normalizer.normalize(name, Normalizer.Form.NFKC);
-        // Older trackers on the same store look for unfolded words.
-        String unfolded = composed.toLowerCase(Locale.ROOT);
-        Set<String> terms = new LinkedHashSet<>(UNFOLDED_WORD
-                .matcher(unfolded)
-                .results()
-                .map(MatchResult::group)
-                .toList());
-        if (!isAscii(name)) addTerms(name, 1, terms);
-        RUN.matcher(composed)
-                .results()
-                .map(MatchResult::group)
-                .filter(word -> !HASH.matcher(word).matches())
-                .flatMap(word -> PART_START.matcher(word).results().map(part -> word.substring(part.start())))
-                .limit(MAX_WORD_PARTS)
-                .forEach(suffix -> addTerms(suffix, 1, terms));
-        addCompounds(name, terms);
+        Set<String> terms = new LinkedHashSet<>();
+        String composed = name;
+        if (!isAscii(name)) {
+            composed = Normalizer.normalize(name, Normalizer.Form.NFKC);
+            // Older trackers on the same store look for unfolded words.
+            UNFOLDED_WORD.matcher(composed.toLowerCase(Locale.ROOT)).results().forEach(word -> terms.add(word.group()));
+        }
+        addTerms(name, 1, terms);
+        addParts(composed, terms);
+        addCompounds(fold(name), terms);
         return List.copyOf(terms);
     }
 
@@ -107,29 +82,57 @@ final class SearchTerms {
 
     /** Adds each spaced word, and a window at every {@code step} code points of unspaced text. */
     private static void addTerms(String text, int step, Set<String> terms) {
-        for (MatchResult run : RUN.matcher(fold(text)).results().toList()) {
-            if (run.group("unspaced") == null) {
-                terms.add(run.group());
+        for (LetterRun run : LetterRun.in(fold(text))) {
+            if (!run.isUnspaced()) {
+                terms.add(run.text());
                 continue;
             }
-            int[] points = run.group().codePoints().toArray();
+            int[] points = run.text().codePoints().toArray();
             for (int start = 0; start < points.length; start += step)
                 terms.add(new String(points, start, Math.min(MAX_SUFFIX, points.length - start)));
         }
     }
 
-    private static void addCompounds(String name, Set<String> terms) {
-        COMPOUND.matcher(fold(name))
-                .results()
-                .filter(word -> !word.group("rest").isEmpty())
-                .limit(MAX_WORD_PARTS)
-                .map(word ->
-                        word.group() + PUNCTUATION.matcher(word.group("rest")).replaceAll(""))
-                .forEach(terms::add);
+    private static void addParts(String name, Set<String> terms) {
+        int count = 0;
+        for (LetterRun word : LetterRun.in(name)) {
+            List<String> parts = word.parts();
+            if (parts.isEmpty() || HASH.matcher(word.text()).matches()) continue;
+            for (String part : parts) {
+                if (count++ == MAX_WORD_PARTS) return;
+                addTerms(part, 1, terms);
+            }
+        }
+    }
+
+    /** Adds each word together with the next few that are joined to it. */
+    private static void addCompounds(String folded, Set<String> terms) {
+        List<LetterRun> words = LetterRun.in(folded);
+        Matcher joiner = JOINER.matcher(folded).useTransparentBounds(true).useAnchoringBounds(false);
+        int count = 0;
+        for (int first = 0; first < words.size() - 1 && count < MAX_WORD_PARTS; first++) {
+            StringBuilder compound = new StringBuilder(words.get(first).text());
+            int end = Math.min(words.size(), first + MAX_COMPOUND_WORDS);
+            int next = first + 1;
+            for (; next < end && areJoined(words.get(next - 1), words.get(next), joiner); next++)
+                compound.append(words.get(next).text());
+            if (next == first + 1) continue;
+            terms.add(compound.toString());
+            count++;
+        }
+    }
+
+    private static boolean areJoined(LetterRun left, LetterRun right, Matcher joiner) {
+        return !left.isUnspaced()
+                && !right.isUnspaced()
+                && joiner.region(left.end(), right.start()).matches();
     }
 
     private static boolean isAscii(String text) {
-        return text.chars().allMatch(unit -> unit <= 0x7F);
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) > 0x7F) return false;
+        }
+        return true;
     }
 
     private static String fold(String text) {
