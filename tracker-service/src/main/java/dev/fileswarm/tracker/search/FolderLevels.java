@@ -46,7 +46,7 @@ class FolderLevels {
         String previous = Objects.requireNonNullElse(Cursor.FOLDER_ENTRIES.key(after), "");
         String prefix = path.isEmpty() || path.endsWith("/") ? path : path + "/";
         NavigableMap<String, Child> first = new TreeMap<>();
-        indexOf(shared).files().filter(file -> file.path().startsWith(prefix)).forEach(file -> {
+        indexOf(shared).filesBelow(prefix).forEach(file -> {
             String[] names = file.path().substring(prefix.length()).split("/", 2);
             if (names[0].compareTo(previous) <= 0) return;
             first.merge(names[0], new Child(names[0], names.length > 1, 1, file.sizeBytes()), Child::plus);

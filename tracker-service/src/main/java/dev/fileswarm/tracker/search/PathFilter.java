@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.search;
 
+import dev.fileswarm.tracker.content.FileName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,11 @@ record PathFilter(
         @Nullable String name,
         @Nullable Long minSizeBytes,
         @Nullable Long maxSizeBytes) {
+    /** The terms that a file of that name has; none if no file can have it. */
+    List<String> nameTerms() {
+        return name == null || name.length() > FileName.MAX_BYTES ? List.of() : FileName.words(name);
+    }
+
     boolean allowsSize(long bytes) {
         return (minSizeBytes == null || bytes >= minSizeBytes) && (maxSizeBytes == null || bytes <= maxSizeBytes);
     }

@@ -42,18 +42,28 @@ final class PathIndex {
         return new Matches(filter, tier);
     }
 
-    Stream<ListedFile> files() {
-        return segments.stream().flatMap(Segment::files);
+    Stream<ListedFile> filesBelow(String prefix) {
+        return segments.stream().flatMap(segment -> segment.filesBelow(prefix));
     }
 
     long memoryBytes() {
         return segments.stream().mapToLong(Segment::memoryBytes).sum();
     }
 
+    private boolean isInArtifactName(String word) {
+        for (String term : artifactTerms) {
+            if (term.startsWith(word)) return true;
+        }
+        return false;
+    }
+
     /** Steps through the matches in the listing's order. It searches a segment only when it gets there. */
     final class Matches {
         private final PathFilter filter;
         private final Tier tier;
+        /** Narrows down the files whose name must be compared. */
+        private final List<String> nameTerms;
+
         private BitSet candidates = new BitSet();
         private int segment = -1;
         private int file = -1;
@@ -61,6 +71,7 @@ final class PathIndex {
         private Matches(PathFilter filter, Tier tier) {
             this.filter = filter;
             this.tier = tier;
+            this.nameTerms = filter.nameTerms();
         }
 
         /** Moves to the next match. After it has returned false, it must not be called again. */
@@ -70,6 +81,8 @@ final class PathIndex {
                 if (file < 0) {
                     if (++segment == segments.size()) return false;
                     candidates = search(segments.get(segment));
+                    if (!nameTerms.isEmpty())
+                        candidates.and(segments.get(segment).matchNames(nameTerms));
                 } else if (segments.get(segment).hasNameAndSize(file, filter)) {
                     return true;
                 }
@@ -83,9 +96,7 @@ final class PathIndex {
         private BitSet search(Segment next) {
             return switch (tier) {
                 case NAME -> next.matchNames(filter.words());
-                case FOLDERS ->
-                    next.matchFolders(
-                            filter.words(), word -> artifactTerms.stream().anyMatch(term -> term.startsWith(word)));
+                case FOLDERS -> next.matchFolders(filter.words(), PathIndex.this::isInArtifactName);
             };
         }
     }
@@ -104,7 +115,7 @@ final class PathIndex {
             if (roomBytes < 0) return;
             pending.add(file);
             pendingChars += file.path().length();
-            if (pendingChars >= SEGMENT_CHARS) endSegment();
+            if (pendingChars >= SEGMENT_CHARS || pending.size() == TermIndex.MAX_PATHS) endSegment();
         }
 
         void endSegment() {

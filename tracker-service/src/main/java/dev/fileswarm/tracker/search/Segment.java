@@ -36,6 +36,9 @@ final class Segment {
     /** The files whose names have all words. */
     BitSet matchNames(List<String> words) {
         BitSet matches = new BitSet();
+        for (String word : words) {
+            if (!nameTerms.mayHave(word)) return matches;
+        }
         matches.set(0, sizes.length);
         for (String word : words) matches.and(namesWith(word));
         return matches;
@@ -43,6 +46,7 @@ final class Segment {
 
     /** The other files whose paths have all words. Implied words may be absent, as long as one word is present. */
     BitSet matchFolders(List<String> words, Predicate<String> isImplied) {
+        if (!foldersMayHaveAny(words, isImplied)) return new BitSet();
         BitSet matches = matchNames(words);
         matches.flip(0, sizes.length);
         BitSet withAnyWord = new BitSet();
@@ -67,8 +71,12 @@ final class Segment {
         return new ListedFile(folder.isEmpty() ? names.get(number) : folder + "/" + names.get(number), sizes[number]);
     }
 
-    Stream<ListedFile> files() {
-        return IntStream.range(0, sizes.length).mapToObj(this::file);
+    /** The prefix is empty or ends with a slash. */
+    Stream<ListedFile> filesBelow(String prefix) {
+        return IntStream.range(0, runFolders.size())
+                .filter(run -> (runFolders.get(run) + "/").startsWith(prefix))
+                .flatMap(run -> IntStream.range(runStarts[run], runStarts[run + 1]))
+                .mapToObj(this::file);
     }
 
     long memoryBytes() {
@@ -78,6 +86,13 @@ final class Segment {
                 + runTerms.memoryBytes()
                 + (long) Long.BYTES * sizes.length
                 + (long) Integer.BYTES * runStarts.length;
+    }
+
+    private boolean foldersMayHaveAny(List<String> words, Predicate<String> isImplied) {
+        for (String word : words) {
+            if (runTerms.mayHave(word) || isImplied.test(word)) return true;
+        }
+        return false;
     }
 
     private BitSet namesWith(String word) {
