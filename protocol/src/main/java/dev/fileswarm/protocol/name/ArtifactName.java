@@ -21,6 +21,9 @@ public record ArtifactName(String value) {
     private static final Pattern FORBIDDEN =
             Pattern.compile("[/:\\\\*?%;\\p{Cc}\\p{Cs}\\u2028\\u2029\\u202A-\\u202E\\u2066-\\u2069]");
 
+    /** Most names are like this, and need none of the slower checks. */
+    private static final Pattern PLAIN = Pattern.compile("\\w[\\w.-]{0," + (MAX_BYTES - 1) + "}");
+
     private static final Pattern BAD_EDGE = Pattern.compile("^[.\\p{Z}]|\\p{Z}$");
     private static final Pattern VISIBLE =
             Pattern.compile("[\\p{L}\\p{N}\\p{P}\\p{S}&&[^\\u115F\\u1160\\u2800\\u3164\\uFFA0]]");
@@ -33,6 +36,7 @@ public record ArtifactName(String value) {
 
     /** Whether the text is a name as it is, without normalization. */
     public static boolean isValid(String text) {
+        if (PLAIN.matcher(text).matches()) return true;
         return VISIBLE.matcher(text).find()
                 && !FORBIDDEN.matcher(text).find()
                 && !BAD_EDGE.matcher(text).find()

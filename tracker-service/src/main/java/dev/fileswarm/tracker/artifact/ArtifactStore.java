@@ -2,8 +2,10 @@ package dev.fileswarm.tracker.artifact;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import com.mongodb.client.model.Filters;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
+import dev.fileswarm.tracker.store.DecodingCache;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.util.List;
@@ -28,6 +30,7 @@ class ArtifactStore implements StoreIndexes {
     static final int VALUES_PER_QUERY = 5_000;
 
     private final MongoOperations mongo;
+    private final DecodingCache<ArtifactDocument> documents;
     private final ApplicationEventPublisher events;
 
     /**
@@ -42,6 +45,7 @@ class ArtifactStore implements StoreIndexes {
 
     ArtifactStore(MongoOperations mongo, ApplicationEventPublisher events) {
         this.mongo = mongo;
+        this.documents = new DecodingCache<>(mongo, ArtifactDocument.class);
         this.events = events;
     }
 
@@ -88,7 +92,7 @@ class ArtifactStore implements StoreIndexes {
 
     /** Includes tombstones. */
     List<ArtifactDocument> all() {
-        return mongo.findAll(ArtifactDocument.class);
+        return documents.find(Filters.empty());
     }
 
     long countOf(String member) {

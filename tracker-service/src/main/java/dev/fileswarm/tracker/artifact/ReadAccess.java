@@ -25,11 +25,11 @@ import org.springframework.stereotype.Service;
 @Service
 public class ReadAccess {
     private final ReadersStore store;
-    private final Writers writers;
+    private final WritersStore writers;
     private final WriterKeys writerKeys;
     private final Peers peers;
 
-    ReadAccess(ReadersStore store, Writers writers, WriterKeys writerKeys, Peers peers) {
+    ReadAccess(ReadersStore store, WritersStore writers, WriterKeys writerKeys, Peers peers) {
         this.store = store;
         this.writers = writers;
         this.writerKeys = writerKeys;
@@ -43,8 +43,12 @@ public class ReadAccess {
     /** Reads the audiences of several artifacts. If all are public, that takes one query. */
     public Function<ArtifactId, Audience> audiencesOf(Collection<ArtifactId> ids) {
         List<ReadersDocument> lists = store.findAll(ids);
+        List<ArtifactId> privateIds =
+                lists.stream().map(ReadersDocument::artifactId).toList();
         Map<PeerName, PeerInfo> owners = peers.findAll(
-                lists.stream().map(list -> list.artifactId().owner()).distinct().toList());
+                privateIds.stream().map(ArtifactId::owner).distinct().toList());
+        Map<String, WritersDocument> writersByKey = new HashMap<>();
+        writers.findAll(privateIds).forEach(signed -> writersByKey.put(signed.id(), signed));
         Map<ArtifactId, Audience> audiences = new HashMap<>();
         for (ReadersDocument list : lists) {
             ArtifactId id = list.artifactId();
@@ -55,7 +59,8 @@ public class ReadAccess {
                         id,
                         new Audience(
                                 list,
-                                writers.find(owner, id)
+                                Optional.ofNullable(writersByKey.get(list.id()))
+                                        .filter(signed -> signed.belongsTo(owner))
                                         .map(signed -> signed.inForce(owner))
                                         .orElse(List.of())));
         }

@@ -2,7 +2,9 @@ package dev.fileswarm.tracker.artifact;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import com.mongodb.client.model.Filters;
 import dev.fileswarm.tracker.store.BulkInsert;
+import dev.fileswarm.tracker.store.DecodingCache;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.util.Collection;
 import java.util.List;
@@ -21,9 +23,11 @@ class ReadersStore implements StoreIndexes {
     static final String READERS = "readers";
 
     private final MongoOperations mongo;
+    private final DecodingCache<ReadersDocument> documents;
 
     ReadersStore(MongoOperations mongo) {
         this.mongo = mongo;
+        this.documents = new DecodingCache<>(mongo, ReadersDocument.class);
     }
 
     @Override
@@ -40,7 +44,7 @@ class ReadersStore implements StoreIndexes {
                 .map(ArtifactId::key)
                 .distinct()
                 .gather(Gatherers.windowFixed(ArtifactStore.VALUES_PER_QUERY))
-                .flatMap(keys -> mongo.find(Query.query(where("_id").in(keys)), ReadersDocument.class).stream())
+                .flatMap(keys -> documents.find(Filters.in("_id", keys)).stream())
                 .toList();
     }
 

@@ -2,10 +2,13 @@ package dev.fileswarm.tracker.artifact;
 
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
+import com.mongodb.client.model.Filters;
 import dev.fileswarm.tracker.store.BulkInsert;
+import dev.fileswarm.tracker.store.DecodingCache;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mongodb.core.MongoOperations;
 import org.springframework.data.mongodb.core.index.Index;
@@ -18,9 +21,11 @@ class WritersStore implements StoreIndexes {
     static final String WRITERS = "writers";
 
     private final MongoOperations mongo;
+    private final DecodingCache<WritersDocument> documents;
 
     WritersStore(MongoOperations mongo) {
         this.mongo = mongo;
+        this.documents = new DecodingCache<>(mongo, WritersDocument.class);
     }
 
     @Override
@@ -30,6 +35,14 @@ class WritersStore implements StoreIndexes {
 
     Optional<WritersDocument> find(ArtifactId id) {
         return Optional.ofNullable(mongo.findById(id.key(), WritersDocument.class));
+    }
+
+    List<WritersDocument> findAll(List<ArtifactId> ids) {
+        return ids.stream()
+                .map(ArtifactId::key)
+                .gather(Gatherers.windowFixed(ArtifactStore.VALUES_PER_QUERY))
+                .flatMap(keys -> documents.find(Filters.in("_id", keys)).stream())
+                .toList();
     }
 
     /** Returns false if the artifact has a list already. */

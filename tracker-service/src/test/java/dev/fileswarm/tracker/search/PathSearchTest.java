@@ -202,13 +202,22 @@ public class PathSearchTest {
     }
 
     @Test
-    void a_second_tracker_follows_a_replaced_listing_and_enforces_its_quota() {
+    void a_second_tracker_follows_listings_and_readers_at_once_and_enforces_its_quota() {
         try (TestTracker other = tracker().another(Map.of("fileswarm.limits.listing-bytes-per-peer", 20))) {
             TestVersion docs = push("docs", 1, "one");
             Api there = other.api().as(ben.token());
             assertThat(found(there, "q=")).containsExactly("one");
             putListing(docs, "two").is(204);
             assertThat(found(there, "q=")).containsExactly("two");
+            ann.api()
+                    .send("PUT", docs.path() + "/readers", Api.body("readers", List.of(ben.name())))
+                    .is(200);
+            String everywhere = "/api/v1/paths?q=two";
+            assertThat(there.get(everywhere).json().path("items"))
+                    .isNotEmpty()
+                    .isEqualTo(ben.api().get(everywhere).json().path("items"));
+            ann.api().delete(docs.path() + "/readers/" + ben.name()).is(200);
+            assertThat(there.get(everywhere).json().path("items")).isEmpty();
 
             ann = ann.at(other.api());
             ann.signIn(0, 0).is(201);
