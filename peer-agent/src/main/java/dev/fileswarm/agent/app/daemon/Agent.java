@@ -211,7 +211,7 @@ public final class Agent implements AgentService, AutoCloseable {
             serveLeft();
             held.startChecks(this::recheckFiles, () -> recoverPushes(Instant.now()), writerCleanup(), opened);
             advertising.schedule(timers);
-            this.listings = opened.add(new ListingSender(held.trees(), tracker, standing::isOnline, told::say));
+            this.listings = opened.add(new ListingSender(held.trees(), tracker, standing::isOnline, told::tell));
             listings.start();
             isComplete = true;
         } finally {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.app.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.TrackerFeature;
 import java.util.EnumSet;
@@ -39,5 +40,9 @@ class ListingSenderTest extends SubscriberFixture {
         TestAgent.until("the listing", () -> agents.tracker.requests().contains(PUT));
         assertThat(anna.finishListings()).singleElement().asString().contains("anna/app:v1 is published", "No room.");
         assertThat(agents.tracker.requests()).containsOnlyOnce(PUT);
+        assertThat(agents.running("anna").unread())
+                .anyMatch(notice -> notice instanceof Notice.Note note
+                        && note.needsAttention()
+                        && note.text().contains("No room."));
     }
 }

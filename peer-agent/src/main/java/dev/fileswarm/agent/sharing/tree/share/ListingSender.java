@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.tracker.ListingClient;
 import dev.fileswarm.agent.tracker.ListingClient.Missing;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -55,7 +56,7 @@ public final class ListingSender implements AutoCloseable {
     private final TrackerClient tracker;
     private final ListingClient client;
     private final BooleanSupplier isOnline;
-    private final Consumer<String> notices;
+    private final Consumer<Notice> notices;
     private final Timers timers = Timers.start("send listings");
 
     // Only the timers' thread uses these.
@@ -64,7 +65,7 @@ public final class ListingSender implements AutoCloseable {
 
     private record Refusal(String warning, Instant retryAt) {}
 
-    public ListingSender(SharedTrees trees, TrackerClient tracker, BooleanSupplier isOnline, Consumer<String> notices) {
+    public ListingSender(SharedTrees trees, TrackerClient tracker, BooleanSupplier isOnline, Consumer<Notice> notices) {
         this.trees = trees;
         this.tracker = tracker;
         this.client = new ListingClient(tracker);
@@ -158,7 +159,7 @@ public final class ListingSender implements AutoCloseable {
     private void refused(Missing wanted, SharedTree tree, String why) {
         String warning = tree.copy().reference() + " is published, but a search cannot find its files: " + why;
         if (refusals.put(wanted, new Refusal(warning, Instant.now().plus(AFTER_REFUSAL))) == null)
-            notices.accept(warning);
+            notices.accept(new Notice.Note(warning, List.of(), /* needsAttention= */ true));
     }
 
     private static byte[] pack(SharedTree tree) throws IOException {
