@@ -161,6 +161,7 @@ class BatchRolloutTest {
             importer.run("import", "hf://org/m").expect(0);
             assertThat(anna("rollout list models--org--m").out()).contains("paused");
             importer.run("import", "hf://org/m", "--batch", "1", "--wait").expect(0);
+            importer.awaitSearchable("anna/models--org--m/config.json");
         }
     }
 

@@ -48,6 +48,7 @@ class BucketImportTest extends BucketScenario {
         bucket.proxy.reset();
         assertThat(importRun().expect(0).out()).contains(owner + "/model:v2", "\"bytesDownloaded\":3");
         assertDownloads(owner, "model", expected);
+        home(owner).awaitSearchable(owner + "/model/weights");
         assertThat(run(owner, "import %s one:beta --canary 1 --json", bucket.url("run/late"))
                         .expect(0)
                         .out())

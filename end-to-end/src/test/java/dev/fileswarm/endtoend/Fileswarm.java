@@ -1,5 +1,7 @@
 package dev.fileswarm.endtoend;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -168,6 +170,14 @@ final class Fileswarm {
 
     Result run(String... arguments) {
         return typing("", arguments);
+    }
+
+    /** Waits until a search for the file's name finds {@code OWNER/NAME/PATH}. */
+    void awaitSearchable(String path) {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        await("a search finds " + path)
+                .atMost(TIMEOUT)
+                .until(() -> run("search", name, "--paths").out().contains(path));
     }
 
     /** Runs a command that is given these lines on its standard input. */

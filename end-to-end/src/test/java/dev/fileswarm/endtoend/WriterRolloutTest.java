@@ -41,6 +41,7 @@ class WriterRolloutTest {
                 assertThat(push.output()).contains("v1 is live on 1 subscriber", "v1 is on 1 other peer");
             }
             assertThat(page).hasContent("good");
+            anna.awaitSearchable("anna/site/page");
 
             Files.writeString(source.resolve("page"), "bad");
             Fileswarm.Result halted = ci.run("push", source.toString(), "anna/site", "--canary", "1", "--wait");

@@ -10,6 +10,10 @@ import org.junit.jupiter.api.Test;
 class ListingBackupTest extends BackupFixture {
     @Test
     void a_restored_tracker_rebuilds_its_index_from_the_listings() {
+        restoreAndSearch();
+    }
+
+    void restoreAndSearch(String... store) {
         TestPeer ann;
         try (InProcessTracker tracker = InProcessTracker.start(folder.resolve("first"))) {
             ann = TestPeer.registered(tracker.api(), "ann");
@@ -18,9 +22,9 @@ class ListingBackupTest extends BackupFixture {
             PathSearchTest.putListing(version, "a/blot.md").is(204);
         }
 
-        backups("second").restore(backups("first").take(folder, NOW.plusSeconds(60)));
+        backups("second", store).restore(backups("first").take(folder, NOW.plusSeconds(60)));
 
-        try (InProcessTracker tracker = InProcessTracker.start(folder.resolve("second"))) {
+        try (InProcessTracker tracker = InProcessTracker.start(folder.resolve("second"), store)) {
             assertThat(tracker.api()
                             .as(ann.token())
                             .get("/api/v1/paths?q=blot")
