@@ -19,6 +19,7 @@ user_options=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${FILESWARM_JAVA_OPT
 
 # launch ARGUMENT...: replaces the shell with the tracker or the agent.
 launch() {
+    require_working_folder
     case $* in "help tracker" | "help store") set -- "$2" --help ;; esac
     case ${1:-} in
         tracker | store) launch_tracker "$@" ;;
@@ -28,6 +29,12 @@ launch() {
     if [ "$command_word" = attach ]; then launch_attach "$@"; fi
     locate_home "$@"
     if may_run_warm; then launch_warm "$@"; else launch_agent "$@"; fi
+}
+
+# Java cannot start in a deleted folder. The first test spares the usual case a subshell.
+require_working_folder() {
+    # shellcheck disable=SC3013 # POSIX since 2024, and in every shell long before
+    [ . -ef "${PWD:-}" ] || [ -n "$(pwd -P 2>/dev/null)" ] || die "the working folder has been deleted. Change to another folder."
 }
 
 # find_command ARGUMENT...: sets $command_word. Global options may precede it.

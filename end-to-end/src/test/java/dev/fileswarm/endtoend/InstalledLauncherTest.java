@@ -190,6 +190,16 @@ class InstalledLauncherTest {
     }
 
     @Test
+    void a_deleted_working_folder_is_reported() throws Exception {
+        launcher = home.resolve("in-deleted-folder");
+        script(launcher, """
+                mkdir "$HOME/gone" && cd "$HOME/gone" && rmdir "$HOME/gone" && exec "$@"
+                """);
+
+        assertThat(run(top + "/bin/fileswarm", "list").expect(1).out()).contains("working folder has been deleted");
+    }
+
+    @Test
     void a_read_only_tmp_gives_way_to_another_folder() throws Exception {
         assertThat(javaArguments("list")).noneMatch(word -> word.startsWith("-Djava.io.tmpdir"));
         launcher = home.resolve("confined");
