@@ -64,8 +64,12 @@ public final class LocalApiClient {
             if (method.isDefault()) return InvocationHandler.invokeDefault(proxy, method, arguments);
             Call call = new Call(method);
             if (call.returnsService()) return service(method.getReturnType());
+            HandedPaths handed = HandedPaths.of(call, arguments);
             try {
+                if (handed.mayDifferOn(address.host())) handed.requireSameIn(service(FilesService.class));
                 return exchange(call, arguments);
+            } catch (AgentException e) {
+                throw MissingGroup.advise(e, handed.paths(), address.pid());
             } catch (IOException e) {
                 boolean isInterruptible = List.of(method.getExceptionTypes()).contains(InterruptedException.class);
                 if (isInterruptible && Thread.interrupted()) throw new InterruptedException().initCause(e);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
+import dev.fileswarm.agent.app.localapi.ProcessPaths;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -96,12 +97,17 @@ public record Surroundings(
     /** As {@link #resolve}, for a path that the agent opens. In that process, {@code /dev/stdin} would be another file. */
     public Path resolveForAgent(Path path) {
         Path resolved = resolve(path);
-        if (!resolved.toString().matches("/dev/std(in|out|err)|/(dev/fd|proc/self)/.*")) return resolved;
+        if (!ProcessPaths.isPerProcess(resolved)) return resolved;
         return realPath(resolved)
                 .orElseThrow(() -> new CommandFailure(
                         ErrorCode.FILE_NOT_FOUND,
                         path + " is not a file or folder on a disk",
                         "save its data to a file first"));
+    }
+
+    /** Whether a path as the person wrote it means another file in the agent's process. */
+    public boolean isPerProcess(Path path) {
+        return ProcessPaths.isPerProcess(workingFolder.resolve(path));
     }
 
     private static Optional<Path> realPath(Path path) {

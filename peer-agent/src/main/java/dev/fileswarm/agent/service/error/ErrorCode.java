@@ -109,6 +109,7 @@ public enum ErrorCode {
     OUTPUT_NAME_REFUSED("name-refused", Kind.USAGE, "The name given with `get -o` is invalid"),
     FILE_EXISTS(Kind.FAILED, "The target exists"),
     FILE_IN_USE(Kind.FAILED, "Another download or import is using the target"),
+    PATH_DIFFERS(Kind.FAILED, "A path means [another file to the agent](command-line.md#paths-and-the-agent)"),
     NO_PERMISSION(Kind.NOT_ALLOWED, "The file system refuses access"),
     FILE_ACCESS(Kind.NOT_ALLOWED, "The file system does not let the command open a file"),
     NOT_PERMITTED(Kind.NOT_ALLOWED, "The web page may not use this path"),

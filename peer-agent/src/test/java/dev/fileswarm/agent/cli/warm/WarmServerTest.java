@@ -245,10 +245,16 @@ class WarmServerTest {
                 "get a -o-",
                 "get a --confirm-at 5%",
                 "get a -vb",
+                "get a -o link",
+                "get a --into=link",
+                "get a --reuse link",
+                "get anna/link:v1",
+                "push link",
                 "rollout retry a",
                 "rollout promote a"
             })
     void a_command_declines_arguments_in_silence(String line) throws Exception {
+        Files.createSymbolicLink(home.folder().resolve("link"), Path.of("/dev/stdout"));
         server.close();
         server = WarmServer.start(home, CommandLineRunner.PROGRAM, Map.of());
 

@@ -22,6 +22,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -125,7 +127,23 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                 || NamePattern.parse(operands.getFirst()).isPresent()
                 || Destination.meansStdout(outputPath)
                 || confirmAt != null
-                || background;
+                || background
+                || options.reuse.stream().anyMatch(surroundings()::isPerProcess)
+                || mayHavePerProcessTarget();
+    }
+
+    /** The target is not known yet, but a link is followed only under a name that the user has typed. */
+    private boolean mayHavePerProcessTarget() {
+        try {
+            Path given = Objects.requireNonNullElse(into, Path.of("")).resolve(Objects.toString(outputPath, ""));
+            return surroundings().isPerProcess(given)
+                    || Stream.of(operands.getFirst().split("/", -1))
+                            .flatMap(name -> Stream.of(name, name.split("[:@]", 2)[0]))
+                            .map(given::resolve)
+                            .anyMatch(surroundings()::isPerProcess);
+        } catch (InvalidPathException e) {
+            return false; // run() reports it
+        }
     }
 
     @Override

@@ -160,10 +160,12 @@ public final class PushCommand extends Command implements Resumable {
     @CommandLine.Spec
     CommandSpec spec = CommandSpec.create();
 
-    /** The agent cannot read this command's standard input. */
+    /** The agent cannot read this command's standard input, or its other open files. */
     @Override
     protected boolean needsOwnProcess() {
-        return path.equals(PushSource.STANDARD_INPUT);
+        return path.equals(PushSource.STANDARD_INPUT)
+                || surroundings().isPerProcess(path)
+                || (reuse != null && surroundings().isPerProcess(reuse));
     }
 
     @Override

@@ -1,0 +1,41 @@
+package dev.fileswarm.agent.app.localapi;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Recognizes the paths that mean another file in each process, such as {@code /dev/stdout} and links to it. */
+@NullMarked
+public final class ProcessPaths {
+    private static final Set<String> FOLDERS = Set.of("/dev/fd", "/proc/self", "/proc/thread-self");
+
+    /** Linux follows no more. */
+    private static final int MAX_LINKS = 40;
+
+    private ProcessPaths() {}
+
+    /** The path must be absolute, and need not exist. */
+    public static boolean isPerProcess(Path path) {
+        try {
+            return isPerProcess(path, MAX_LINKS);
+        } catch (IOException e) {
+            return false; // the code that opens the path reports this
+        }
+    }
+
+    private static boolean isPerProcess(Path path, int linksLeft) throws IOException {
+        Path reached = Path.of("/");
+        int count = path.getNameCount();
+        for (int i = 0; i < count; i++) {
+            reached = reached.resolve(path.getName(i)).normalize();
+            if (FOLDERS.contains(reached.toString())) return true;
+            if (!Files.isSymbolicLink(reached)) continue;
+            Path target = reached.resolveSibling(Files.readSymbolicLink(reached));
+            if (i + 1 < count) target = target.resolve(path.subpath(i + 1, count));
+            return linksLeft > 0 && isPerProcess(target, linksLeft - 1);
+        }
+        return false;
+    }
+}
