@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.data.domain.Sort;
@@ -54,6 +55,9 @@ public class Tokens implements StoreIndexes {
     private final PeerStore peers;
     private final PeerMemory memory;
     private final Clock clock;
+
+    /** The ids of the operator tokens that this tracker renews. They outlast a late renewal, as after a sleep or a store outage. */
+    private final Set<String> ownOperators = ConcurrentHashMap.newKeySet();
 
     /** By their ids. */
     private final Remembered<String, Optional<TokenDocument>> tokens;
@@ -91,12 +95,14 @@ public class Tokens implements StoreIndexes {
     public void admitOperator(String text) {
         Instant now = clock.instant();
         mongo.save(new TokenDocument(hash(text), null, null, false, now, now.plus(OPERATOR_LIFE), null));
+        ownOperators.add(hash(text));
     }
 
     /** Admits the operator token that all trackers share, and ends the former one. */
     public void replaceSharedOperator(String text) {
         Instant now = clock.instant();
         mongo.save(new TokenDocument(hash(text), null, SHARED, false, now, now.plus(OPERATOR_LIFE), null));
+        ownOperators.add(hash(text));
         mongo.remove(Query.query(where("name").is(SHARED).and("_id").ne(hash(text))), TokenDocument.class);
     }
 
@@ -127,7 +133,8 @@ public class Tokens implements StoreIndexes {
         return Caller.of(new PeerName(token.name()));
     }
 
-    private static Caller operator(TokenDocument token, Instant now) {
+    private Caller operator(TokenDocument token, Instant now) {
+        if (ownOperators.contains(token.id())) return Caller.OPERATOR;
         if (token.expiresAt() != null && token.expiresAt().isAfter(now)) return Caller.OPERATOR;
         throw new ProblemException(
                 ErrorCode.NOT_SIGNED_IN,

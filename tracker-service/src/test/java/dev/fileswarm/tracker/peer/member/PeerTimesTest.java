@@ -141,6 +141,17 @@ class PeerTimesTest {
     }
 
     @Test
+    void a_running_trackers_operator_tokens_outlast_a_jump_of_its_clock() {
+        String own = tracker.operatorToken();
+        tracker.bean(Operators.class).admitShared("shared");
+
+        tracker.clock().advance(Duration.ofHours(8));
+
+        tracker.api().as(own).get("/api/v1/bans").is(200);
+        tracker.api().as("shared").get("/api/v1/bans").is(200);
+    }
+
+    @Test
     void an_operators_token_ends_soon_after_its_tracker() {
         String operator;
         try (TestTracker other = tracker.another(Map.of())) {
