@@ -6,7 +6,7 @@ import dev.fileswarm.agent.tracker.artifact.RemovedVersions;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.artifact.SignedWriters;
-import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -182,7 +182,7 @@ public final class ArtifactClient {
 
     /** Covers {@link RemovedVersions#NUMBERS} numbers. Needs {@link TrackerFeature#REMOVED_VERSIONS}. */
     public RemovedVersions removed(PeerName owner, ArtifactName name, long from) throws TrackerException {
-        record Answer(@Nullable RemovedVersions removed) {}
+        record Answer(long lastNumber, @Nullable RemovedVersions removed) {}
         Answer answer = tracker.get(
                 new Query(path(owner, name) + "/sequence").with("removedFrom", from), Json.type(Answer.class));
         return Objects.requireNonNullElse(answer.removed(), new RemovedVersions(0, List.of()));
@@ -214,7 +214,8 @@ public final class ArtifactClient {
         tracker.send(
                 "PUT",
                 tagPath(version.owner(), version.name(), tag.name()),
-                new MoveBody(version.number(), tag.counter(), tag.attributes(), tag.signature()));
+                new MoveBody(version.number(), tag.counter(), tag.attributes(), tag.signature()),
+                ExpectedBody.of(TAG));
     }
 
     /** Replaces a stored version's signature with one by the owner's present key. Needs {@link TrackerFeature#SUCCESSIONS}. */
@@ -255,7 +256,8 @@ public final class ArtifactClient {
         tracker.send(
                 "PUT",
                 new Query(path(list.owner(), list.name()) + "/writers"),
-                new WritersBody(list.counter(), list.writers(), list.signature()));
+                new WritersBody(list.counter(), list.writers(), list.signature()),
+                ExpectedBody.of(WRITERS));
     }
 
     /** Gives this member the rights of a writer key until it signs out. */
@@ -277,7 +279,7 @@ public final class ArtifactClient {
 
     /** The keys on the list of writers that the operator has disabled. */
     public List<String> disabledWriterKeys(PeerName owner, ArtifactName name) throws TrackerException {
-        record Answer(@Nullable List<String> disabledKeys) {}
+        record Answer(long counter, @Nullable List<String> disabledKeys) {}
         try {
             Answer answer = tracker.get(new Query(path(owner, name) + "/writers"), Json.type(Answer.class));
             return Objects.requireNonNullElse(answer.disabledKeys(), List.of());
@@ -314,14 +316,13 @@ public final class ArtifactClient {
     }
 
     private ReaderList readerList(String method, String path, @Nullable Object body) throws TrackerException {
-        return Answers.read(tracker.send(method, new Query(path), body), Json.type(ReaderList.class));
+        return tracker.call(method, new Query(path), body, Json.type(ReaderList.class));
     }
 
     /** A new grant for this machine; empty if it is not a reader. */
     public Optional<String> grant(PeerName owner, ArtifactName name) throws TrackerException {
         try {
-            GrantBody body = Answers.read(
-                    tracker.send("POST", new Query(path(owner, name) + "/grants"), null), Json.type(GrantBody.class));
+            GrantBody body = tracker.post(path(owner, name) + "/grants", null, Json.type(GrantBody.class));
             return Optional.ofNullable(body.grant());
         } catch (TrackerProblemException e) {
             if (e.is(ProblemCode.READERS_NOT_FOUND)) return Optional.empty();

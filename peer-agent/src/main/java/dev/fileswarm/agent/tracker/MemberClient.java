@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.Query;
@@ -55,7 +56,10 @@ public final class MemberClient {
             throws TrackerException {
         Query route = new Query("/peers/" + Query.segment(self) + "/connectivity");
         Map<String, Object> body = Map.of("localHosts", localHosts, "localPort", localPort, "probe", true);
-        Probe probe = Answers.read(tracker.send("PUT", route, body), Json.type(Probe.class));
+        Probe probe = Answers.read(
+                tracker.send(
+                        "PUT", route, body, ExpectedBody.withField("reachable").orEmpty()),
+                Json.type(Probe.class));
         return Optional.ofNullable(probe.reachable());
     }
 
@@ -73,9 +77,8 @@ public final class MemberClient {
 
     /** Revokes the invitation with this id, or {@code standing}. */
     public Invitation revoke(String id) throws TrackerException {
-        return Answers.read(
-                tracker.send("DELETE", new Query("/invitations/" + Query.segment(id)), null),
-                Json.type(Invitation.class));
+        return tracker.call(
+                "DELETE", new Query("/invitations/" + Query.segment(id)), null, Json.type(Invitation.class));
     }
 
     /** Lists members by name. The filter holds query parameters. */

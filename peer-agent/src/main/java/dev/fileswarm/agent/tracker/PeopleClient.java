@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -43,7 +44,11 @@ public final class PeopleClient {
 
     /** @param id the sender's, of letters, digits, dots, underscores and dashes: the same one is the same message */
     public void send(String id, PeerName to, String text) throws TrackerException {
-        tracker.send("POST", new Query("/messages"), Map.of("id", id, "to", to, "text", text));
+        tracker.send(
+                "POST",
+                new Query("/messages"),
+                Map.of("id", id, "to", to, "text", text),
+                ExpectedBody.withField("sentAt"));
     }
 
     /** Sends to everybody online. @param id as of {@link #send} */
@@ -58,7 +63,8 @@ public final class PeopleClient {
 
     /** The tracker may forget these. Unknown ones do no harm. */
     public void acknowledge(List<String> ids) throws TrackerException {
-        tracker.send("POST", new Query("/messages/acknowledgements"), Map.of("ids", ids));
+        tracker.send(
+                "POST", new Query("/messages/acknowledgements"), Map.of("ids", ids), ExpectedBody.withField("waiting"));
     }
 
     public Page<Block> blocks(String after, int limit) throws TrackerException {

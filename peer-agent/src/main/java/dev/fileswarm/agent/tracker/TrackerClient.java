@@ -3,6 +3,7 @@ package dev.fileswarm.agent.tracker;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.tracker.http.Answers;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -180,7 +181,7 @@ public final class TrackerClient implements AutoCloseable {
     public List<String> trackersWithout(TrackerFeature feature) throws TrackerException {
         Query query = new Query("/tracker");
         List<String> urls = new ArrayList<>();
-        for (TrackerHttp.Answer answer : http.getFromEach(query.toString())) {
+        for (TrackerHttp.Answer answer : http.getFromEach(query.toString(), ExpectedBody.of(INFO))) {
             TrackerInfo info = Answers.read(Answers.requireOk(answer), INFO);
             if (!feature.isIn(info.features())) urls.add(answer.from().url());
         }
@@ -248,7 +249,7 @@ public final class TrackerClient implements AutoCloseable {
 
     /** Changes where this peer can be reached; null leaves a value as it is. */
     public PeerInfo update(PeerName self, Integer tcpPort, Integer udpPort, String host) throws TrackerException {
-        return Answers.read(send("PATCH", peerPath(self), new UpdateBody(tcpPort, udpPort, host)), PEER);
+        return call("PATCH", peerPath(self), new UpdateBody(tcpPort, udpPort, host), PEER);
     }
 
     /**
@@ -257,7 +258,7 @@ public final class TrackerClient implements AutoCloseable {
      */
     public PeerInfo setExtraAddresses(PeerName self, List<String> addresses) throws TrackerException {
         Query query = new Query("/peers/" + Query.segment(self) + "/addresses");
-        return Answers.read(send("PUT", query, Map.of("addresses", addresses)), PEER);
+        return call("PUT", query, Map.of("addresses", addresses), PEER);
     }
 
     private record UpdateBody(Integer tcpPort, Integer udpPort, String host) {}
@@ -340,7 +341,7 @@ public final class TrackerClient implements AutoCloseable {
     /** Says that this peer fetches the content, and asks for others who do. */
     public List<Fetcher> joinFetchers(ContentId content, int limit) throws TrackerException {
         Query query = new Query("/contents/" + Query.segment(content) + "/fetchers").with("limit", limit);
-        FetchersBody body = Answers.read(send("POST", query, null), FETCHERS);
+        FetchersBody body = call("POST", query, null, FETCHERS);
         return body.toFetchers();
     }
 
@@ -361,20 +362,20 @@ public final class TrackerClient implements AutoCloseable {
     }
 
     <T> T get(Query query, JavaType type) throws TrackerException {
-        return Answers.read(send("GET", query, null), type);
+        return call("GET", query, null, type);
     }
 
     <T> T post(String path, Object body, JavaType type) throws TrackerException {
-        return Answers.read(send("POST", new Query(path), body), type);
+        return call("POST", new Query(path), body, type);
     }
 
     <T> T put(String path, JavaType type) throws TrackerException {
-        return Answers.read(send("PUT", new Query(path), null), type);
+        return call("PUT", new Query(path), null, type);
     }
 
     /** Deletes; when the request had to be sent again, it is no fault that the thing is gone already. */
     void delete(Query query, String goneCode) throws TrackerException {
-        TrackerHttp.Answer answer = answer("DELETE", query, null);
+        TrackerHttp.Answer answer = answer("DELETE", query, null, ExpectedBody.NONE);
         try {
             Answers.requireOk(answer);
         } catch (TrackerProblemException e) {
@@ -382,23 +383,35 @@ public final class TrackerClient implements AutoCloseable {
         }
     }
 
-    TrackerHttp.Answer send(String method, Query query, Object body) throws TrackerException {
-        return Answers.requireOk(answer(method, query, body == null ? null : Json.write(body)));
+    <T> T call(String method, Query query, Object body, JavaType type) throws TrackerException {
+        return Answers.read(send(method, query, body, ExpectedBody.of(type)), type);
     }
 
-    private TrackerHttp.Answer answer(String method, Query query, byte[] json) throws TrackerException {
+    /** For a route that answers 204. */
+    void send(String method, Query query, Object body) throws TrackerException {
+        send(method, query, body, ExpectedBody.NONE);
+    }
+
+    TrackerHttp.Answer send(String method, Query query, Object body, ExpectedBody expected) throws TrackerException {
+        return Answers.requireOk(answer(method, query, body == null ? null : Json.write(body), expected));
+    }
+
+    private TrackerHttp.Answer answer(String method, Query query, byte[] json, ExpectedBody expected)
+            throws TrackerException {
         String used = token;
-        TrackerHttp.Answer answer = http.send(method, query.toString(), json, used);
+        TrackerHttp.Answer answer = http.send(method, query.toString(), json, used, expected);
         boolean isRenewed = answer.status() == TrackerProblemException.UNAUTHORIZED
                 && !Answers.isForeign(answer)
                 && renewal.await(used);
-        return isRenewed ? http.send(method, query.toString(), json, token) : answer;
+        return isRenewed ? http.send(method, query.toString(), json, token, expected) : answer;
     }
 
     /** What leads to a token needs none, and a former one would be refused. */
     <T> T postAsNobody(String path, Object body, JavaType type) throws TrackerException {
         return Answers.read(
-                Answers.requireOk(http.send("POST", new Query(path).toString(), Json.write(body), null)), type);
+                Answers.requireOk(
+                        http.send("POST", new Query(path).toString(), Json.write(body), null, ExpectedBody.of(type))),
+                type);
     }
 
     private static Query peerPath(PeerName name) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Mutations;
 import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.JoinLink;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
@@ -17,6 +18,7 @@ import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.agent.tracker.offer.Offer;
 import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -115,6 +117,6 @@ class AnswerFuzzTest {
     }
 
     private static TrackerHttp.Answer answer(int status, byte[] body) {
-        return new TrackerHttp.Answer(FROM, status, body, 0, false);
+        return new TrackerHttp.Answer(FROM, status, body, 0, false, ExpectedBody.NONE, Optional.empty());
     }
 }

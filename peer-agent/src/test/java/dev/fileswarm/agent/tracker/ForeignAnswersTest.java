@@ -10,6 +10,7 @@ import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
 import dev.fileswarm.agent.tracker.presence.EventFeed;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A reverse proxy, an API gateway or a captive portal answers in the tracker's place. */
@@ -46,6 +48,10 @@ class ForeignAnswersTest {
         return Stream.of(
                 page(200, "<h1>Back soon</h1>"),
                 page(200, ""),
+                page(200, "{\"status\":\"maintenance\"}"),
+                page(200, "{\"version\":\"2\",\"data\":{\"items\":[]}}"),
+                page(200, "{}"),
+                page(200, "[]"),
                 page(302, ""),
                 page(401, "Authorization required"),
                 page(403, "{\"code\":\"forbidden\"}"),
@@ -62,6 +68,9 @@ class ForeignAnswersTest {
         proxy.interceptOutsideContract(_ -> page);
         try (TrackerClient client = client(proxy)) {
             client.useToken("token");
+
+            assertThat(catchThrowableOfType(TrackerException.class, () -> client.contents("abcdef12", null, 10)))
+                    .matches(TrackerException::isPassing);
 
             assertThat(catchThrowableOfType(TrackerException.class, client::info))
                     .matches(TrackerException::isPassing);
@@ -114,6 +123,28 @@ class ForeignAnswersTest {
             assertThat(catchThrowableOfType(TrackerException.class, client::info))
                     .hasMessageContaining("expects https")
                     .matches(failure -> !failure.isPassing());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        308 | https://localhost/api/v1/tracker | it redirects to https://localhost:443 | use the address https://localhost:443
+        301 | https://[::1]:9/api/v1/tracker   | it redirects to https://[::1]:9       | use the address https://[::1]:9
+        302 | /login?ticket=secret             | /login                                | sign in
+        401 | /                                | the proxy wants a login               | without a login
+        403 | /                                | the proxy denies access               | let this machine reach
+        511 | /                                | the network wants a login             | in a browser
+        """)
+    void the_error_says_what_a_proxy_wants(int status, String location, String what, String advice) {
+        proxy.interceptOutsideContract(_ -> new MockResponse.Builder()
+                .code(status)
+                .addHeader("Location", location)
+                .build());
+        try (TrackerClient client = client(proxy)) {
+            UnreadableAnswerException failure = catchThrowableOfType(UnreadableAnswerException.class, client::info);
+
+            assertThat(failure).hasMessageEndingWith(what);
+            assertThat(failure.advice().orElseThrow()).contains(advice);
         }
     }
 

@@ -33,6 +33,12 @@ final class TrackerFailures {
             case TrackerUnreachableException gone -> ofUnreachable(gone, new Invocation(surroundings, options));
             case TrackerUntrustedException untrusted ->
                 new CommandFailure(ErrorCode.TRACKER_UNTRUSTED, untrusted.getMessage(), JOIN);
+            case UnreadableAnswerException odd
+            when odd.advice().isPresent() ->
+                new CommandFailure(
+                        ErrorCode.NOT_A_TRACKER,
+                        odd.getMessage(),
+                        Advice.of(odd.advice().orElseThrow()));
             case UnreadableAnswerException odd ->
                 new CommandFailure(
                         ErrorCode.NOT_A_TRACKER,

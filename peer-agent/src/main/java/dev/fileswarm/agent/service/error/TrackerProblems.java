@@ -51,7 +51,10 @@ public final class TrackerProblems {
             case UnreadableAnswerException odd ->
                 ErrorCode.NOT_A_TRACKER.exception(
                         odd.getMessage(),
-                        Advice.of("check the tracker's address: ").command("paths"));
+                        odd.advice()
+                                .map(Advice::of)
+                                .orElseGet(() -> Advice.of("check the tracker's address: ")
+                                        .command("paths")));
         };
     }
 

@@ -23,10 +23,10 @@ public final class Answers {
             String peer,
             String quota) {}
 
-    /** Whether another server answered. Trackers of all releases send JSON, 204, or a problem of their own type. */
+    /** Whether another server answered. Trackers of all releases send the expected body, or a problem of their own type. */
     public static boolean isForeign(TrackerHttp.Answer answer) {
         if (!answer.isSuccess()) return problemBody(answer) == null;
-        return answer.status() != 204 && !beginsLikeJson(answer.body());
+        return !answer.expected().matches(answer.status(), answer.body());
     }
 
     /** Whether no working tracker answered, so that another address or a later attempt may succeed. */
@@ -76,7 +76,7 @@ public final class Answers {
                     answer,
                     ProblemCode.STORE_UNAVAILABLE,
                     "The tracker at " + url + " is not ready (" + answer.status() + ").");
-        return UnreadableAnswerException.outage(answer.from(), answer.status());
+        return UnreadableAnswerException.outage(answer);
     }
 
     /** A proxy's status that callers handle like the tracker's own. */
@@ -102,10 +102,6 @@ public final class Answers {
         } catch (JacksonException e) {
             return null;
         }
-    }
-
-    private static boolean beginsLikeJson(byte[] body) {
-        return body.length > 0 && (body[0] == '{' || body[0] == '[');
     }
 
     private static String firstWords(String... texts) {

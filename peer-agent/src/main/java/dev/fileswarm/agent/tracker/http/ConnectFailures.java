@@ -48,15 +48,21 @@ public final class ConnectFailures {
         TrackerAddress address = answer.from();
         int status = answer.status();
         if (Answers.isForeign(answer))
-            return attempt(address, foreignStatus(status), "check the address, and that the tracker is running");
+            return attempt(
+                    address,
+                    foreignStatus(answer),
+                    answer.demand()
+                            .map(ProxyDemand::advice)
+                            .orElse("check the address, and that the tracker is running"));
         if (status == 429)
             return attempt(address, "rate limit exceeded", "wait, or ask the tracker's operator for a higher limit");
         return attempt(
                 address, "the tracker is not ready (" + status + ")", "wait for its store to recover, or read its log");
     }
 
-    static String foreignStatus(int status) {
-        return "HTTP status " + status + " from a proxy or another server";
+    static String foreignStatus(TrackerHttp.Answer answer) {
+        return "HTTP status " + answer.status() + " from a proxy or another server"
+                + answer.demand().map(demand -> ": " + demand.what()).orElse("");
     }
 
     /** Whether the connection failed before a request could have been sent. */

@@ -68,6 +68,10 @@ public final class Json {
         return MAPPER.readValue(body, type);
     }
 
+    static JsonParser parser(byte[] body) {
+        return MAPPER.createParser(body);
+    }
+
     public static JavaType type(Class<?> type, Class<?>... parameters) {
         return parameters.length == 0
                 ? MAPPER.constructType(type)

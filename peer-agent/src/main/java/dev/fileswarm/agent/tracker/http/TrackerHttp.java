@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -89,7 +90,14 @@ public final class TrackerHttp implements AutoCloseable {
      * @param isRepeat whether an earlier sending of the same request may have reached a tracker
      * @param retryAfterMillis 0 where the tracker named no time
      */
-    public record Answer(TrackerAddress from, int status, byte[] body, long retryAfterMillis, boolean isRepeat) {
+    public record Answer(
+            TrackerAddress from,
+            int status,
+            byte[] body,
+            long retryAfterMillis,
+            boolean isRepeat,
+            ExpectedBody expected,
+            Optional<ProxyDemand> demand) {
         boolean isSuccess() {
             return status >= 200 && status < 300;
         }
@@ -108,7 +116,8 @@ public final class TrackerHttp implements AutoCloseable {
     }
 
     /** @param body null for none; @param token null for none */
-    public Answer send(String method, String path, byte[] body, String token) throws TrackerException {
+    public Answer send(String method, String path, byte[] body, String token, ExpectedBody expected)
+            throws TrackerException {
         List<TrackerAddress> asked = addresses;
         Map<TrackerAddress, TrackerUnreachableException.Attempt> failures = new HashMap<>();
         Answer unavailable = null;
@@ -120,7 +129,7 @@ public final class TrackerHttp implements AutoCloseable {
                 int at = (preferred + i) % asked.size();
                 TrackerAddress address = asked.get(at);
                 try {
-                    Answer answer = once(address, method, path, body, token, mayHaveArrived);
+                    Answer answer = once(address, method, path, body, token, mayHaveArrived, expected);
                     if (!Answers.isOutage(answer) && !isWorthWaitingFor(answer)) {
                         if (asked == addresses) preferred = at;
                         return answer;
@@ -155,17 +164,17 @@ public final class TrackerHttp implements AutoCloseable {
     }
 
     /** Sends an anonymous GET to each address once, and returns the answers. If none is available, it retries as {@link #send} does. */
-    public List<Answer> getFromEach(String path) throws TrackerException {
+    public List<Answer> getFromEach(String path, ExpectedBody expected) throws TrackerException {
         List<Answer> answers = new ArrayList<>();
         for (TrackerAddress address : addresses) {
             try {
-                Answer answer = once(address, "GET", path, null, null, false);
+                Answer answer = once(address, "GET", path, null, null, false, expected);
                 if (!Answers.isOutage(answer)) answers.add(answer);
             } catch (IOException e) {
                 // This tracker is down or untrusted. If all are, send reports why.
             }
         }
-        return answers.isEmpty() ? List.of(send("GET", path, null, null)) : answers;
+        return answers.isEmpty() ? List.of(send("GET", path, null, null, expected)) : answers;
     }
 
     @Override
@@ -177,7 +186,14 @@ public final class TrackerHttp implements AutoCloseable {
         }
     }
 
-    private Answer once(TrackerAddress address, String method, String path, byte[] body, String token, boolean isRepeat)
+    private Answer once(
+            TrackerAddress address,
+            String method,
+            String path,
+            byte[] body,
+            String token,
+            boolean isRepeat,
+            ExpectedBody expected)
             throws IOException {
         boolean needsBody = method.equals("POST") || method.equals("PATCH") || method.equals("PUT");
         RequestBody sent = body != null ? RequestBody.create(body, JSON) : needsBody ? RequestBody.EMPTY : null;
@@ -189,7 +205,7 @@ public final class TrackerHttp implements AutoCloseable {
         AtomicInteger sendings = new AtomicInteger();
         request.tag(AtomicInteger.class, sendings);
         try (Response response = execute(clients.get(address).newCall(request.build()))) {
-            return answer(address, response, isRepeat || sendings.get() > 1);
+            return answer(address, response, isRepeat || sendings.get() > 1, expected);
         } catch (IOException e) {
             failed(address, e);
             throw e;
@@ -212,11 +228,19 @@ public final class TrackerHttp implements AutoCloseable {
 
     /** The answer to a call of whoever else uses the {@link #client}. */
     public Answer answer(TrackerAddress address, Response response) throws IOException {
-        return answer(address, response, false);
+        return answer(address, response, false, ExpectedBody.NONE);
     }
 
-    private static Answer answer(TrackerAddress address, Response response, boolean isRepeat) throws IOException {
-        return new Answer(address, response.code(), bounded(address, response), retryAfterMillis(response), isRepeat);
+    private static Answer answer(TrackerAddress address, Response response, boolean isRepeat, ExpectedBody expected)
+            throws IOException {
+        return new Answer(
+                address,
+                response.code(),
+                bounded(address, response),
+                retryAfterMillis(response),
+                isRepeat,
+                expected,
+                ProxyDemand.of(response));
     }
 
     /** OkHttp itself repeats a request whose pooled connection turns out to be dead. */

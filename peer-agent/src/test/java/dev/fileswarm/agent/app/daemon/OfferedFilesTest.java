@@ -236,19 +236,22 @@ class OfferedFilesTest extends ProviderAndAgent {
     }
 
     private static MockResponse answerAfter(CountDownLatch answering) {
+        String lastChunk = "0\r\n\r\n";
         return new MockResponse.Builder()
-                .addHeader("Content-Length", 2)
+                .code(204)
+                .removeHeader("Content-Length")
+                .addHeader("Transfer-Encoding", "chunked")
                 .body(new MockResponseBody() {
                     @Override
                     public long getContentLength() {
-                        return 2;
+                        return lastChunk.length();
                     }
 
                     @Override
                     public void writeTo(BufferedSink sink) throws IOException {
                         try {
                             answering.await();
-                            sink.writeUtf8("{}");
+                            sink.writeUtf8(lastChunk);
                         } catch (InterruptedException e) {
                             Thread.currentThread().interrupt();
                         }
