@@ -17764,7 +17764,7 @@ components:
             \ line feeds."
         required:
           type: boolean
-          description: Whether it was online when the rollout started.
+          description: Whether it was online or reconnecting when the rollout started.
         site:
           type: string
         state:

@@ -90,7 +90,7 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
 
     /** The subscribers as one reader sees them, by name. */
     List<SubscriberView> subscriberViews(Sight sight) {
-        Set<String> required = new HashSet<>(document.required());
+        Set<String> required = document.awaited();
         Set<String> canaries = new HashSet<>(document.canaries());
         Set<String> admitted = new HashSet<>(document.state().admitted());
         boolean noEligibleCanary = hasNoEligibleCanary();

@@ -28,7 +28,9 @@ record SubscriberView(
 
         @Schema(requiredMode = REQUIRED) boolean online,
 
-        @Schema(requiredMode = REQUIRED, description = "Whether it was online when the rollout started.")
+        @Schema(
+                requiredMode = REQUIRED,
+                description = "Whether it was online or reconnecting when the rollout started.")
         boolean required,
 
         @Schema(requiredMode = REQUIRED) boolean canary,

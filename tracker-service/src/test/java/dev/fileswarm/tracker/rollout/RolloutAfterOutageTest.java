@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.peer.member.TestUptime;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A jump of the tracker's clock stands for an outage in which every lease expired. */
 @Tag("slow")
@@ -83,6 +86,42 @@ class RolloutAfterOutageTest {
             assertThat(RolloutFixture.show(rollout.read().json(), "completeCopies", "recovering"))
                     .isEqualTo("0 true");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_move_or_a_retry_right_after_an_outage_awaits_those_that_may_reconnect(boolean isRetry) {
+        String name = isRetry ? "retried" : "moved";
+        try (TestTracker tracker = TestTracker.borrow()) {
+            TestPeer first = subscriber(tracker, "first", "ann/" + name + ":latest");
+            TestPeer late = subscriber(tracker, "late", "ann/" + name + ":latest");
+            TestPeer gone = subscriber(tracker, "gone", "ann/" + name + ":latest");
+            TestPeer ann = TestPeer.registered(tracker.api(), "ann");
+            TestRollout rollout = TestRollout.start(ann, name, 1, Map.of());
+            tracker.clock().advance(Duration.ofSeconds(32));
+            first.signIn(42_000, 42_001).is(201);
+
+            if (isRetry) rollout.retry(ann.api()).is(200);
+            else rollout = TestRollout.start(ann, name, 2, Map.of());
+            int attempt = isRetry ? 1 : 0;
+            rollout.report(first, "live", "attempt", attempt);
+            assertThat(progress(rollout)).isEqualTo("running 2");
+
+            late.signIn(42_000, 42_001).is(201);
+            assertThat(progress(rollout)).isEqualTo("running 2");
+            TestUptime.pass(tracker, Duration.ofSeconds(31));
+            assertThat(progress(rollout)).isEqualTo("running 1");
+            assertThat(RolloutFixture.show(rollout.subscriber(gone), "required"))
+                    .isEqualTo("false");
+
+            late.signIn(42_000, 42_001).is(201);
+            rollout.report(late, "live", "attempt", attempt);
+            assertThat(progress(rollout)).isEqualTo("complete 0");
+        }
+    }
+
+    private static String progress(TestRollout rollout) {
+        return RolloutFixture.show(rollout.read().json(), "status", "pending");
     }
 
     private static TestPeer subscriber(TestTracker tracker, String name, String reference) {

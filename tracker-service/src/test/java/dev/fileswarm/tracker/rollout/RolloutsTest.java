@@ -261,6 +261,7 @@ class RolloutsTest extends RolloutFixture {
                                 0,
                                 Instant.EPOCH,
                                 List.of(),
+                                null,
                                 Phase.RELEASED,
                                 null,
                                 0,
