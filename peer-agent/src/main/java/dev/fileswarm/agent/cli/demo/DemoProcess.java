@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ final class DemoProcess implements AutoCloseable {
     private static final long READY_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(4);
     private static final long STOP_LIMIT_SECONDS = 6;
     private static final long POLL_MILLIS = 20;
+    private static final Pattern LAUNCHER_VARIABLES = Pattern.compile("FILESWARM_(CACHE_DIR|(JAVA|NO|USER)_.+)");
 
     private final String name;
     private final Process process;
@@ -35,13 +37,20 @@ final class DemoProcess implements AutoCloseable {
         command.addAll(List.of(arguments));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().put("FILESWARM_HOME", home.toString());
-        builder.environment().put("FILESWARM_NO_BUILD", "1");
-        builder.environment().remove("FILESWARM_TRACKER");
-        builder.environment().remove("FILESWARM_MONGODB_URI");
+        isolate(builder.environment(), home);
         Process process = builder.start();
         process.getOutputStream().close();
         return new DemoProcess(name, process, log);
+    }
+
+    /** Any other variable of ours could lead to the user's cluster, store or keys. */
+    static void isolate(Map<String, String> environment, Path home) {
+        environment
+                .keySet()
+                .removeIf(variable -> variable.startsWith("FILESWARM_")
+                        && !LAUNCHER_VARIABLES.matcher(variable).matches());
+        environment.put("FILESWARM_HOME", home.toString());
+        environment.put("FILESWARM_NO_BUILD", "1");
     }
 
     /**
