@@ -34,6 +34,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The offered and downloaded files, which the catalogue stores and the {@link Library} serves. Thread-safe.
@@ -42,6 +44,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class SharedFiles implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(SharedFiles.class);
     private static final int MAX_OPEN_FILES = 128;
 
     /** A file uses every core; more at once only make the disk seek. The second lets a small file past a large one. */
@@ -308,6 +312,11 @@ public final class SharedFiles implements AutoCloseable {
             }
         }
         away.look(this::serveAgain, this::forget);
+        try {
+            openFiles.close(); // an open file keeps its disk from being unmounted
+        } catch (IOException e) {
+            log.debug("cannot close a shared file: {}", e.toString());
+        }
     }
 
     /** What is shared, by path. */

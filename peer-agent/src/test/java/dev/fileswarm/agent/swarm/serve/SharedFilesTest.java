@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
@@ -88,6 +89,22 @@ class SharedFilesTest {
         requireServes(source);
         assertThat(heard.library.find(TestContent.standard(5).id(), Scope.PUBLIC))
                 .isEmpty();
+    }
+
+    @Test
+    void the_periodic_check_lets_a_disk_be_unmounted() throws Exception {
+        Path disk = Files.createDirectory(folder.resolve("disk"));
+        try (SmallDisk _ = SmallDisk.mount(disk, 1_000)) {
+            SmallDisk.mount(disk, 1_000); // on top, so that one is left to close
+            sharedFiles.add(content.writeTo(disk.resolve("film.mkv")));
+            requireServes(find(content.id()));
+            ProcessBuilder umount = new ProcessBuilder("umount", disk.toString());
+            assertThat(umount.start().waitFor()).isNotZero();
+
+            sharedFiles.recheck();
+
+            assertThat(umount.start().waitFor()).isZero();
+        }
     }
 
     private void requireServes(ContentSource source) throws IOException {
