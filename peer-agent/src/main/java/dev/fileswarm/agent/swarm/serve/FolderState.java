@@ -23,6 +23,10 @@ import java.util.function.Supplier;
  * <p>A file is told of when two looks, {@code quietNanos} apart, found it the same, unless it still looks unfinished.
  */
 final class FolderState {
+    // Finding a file's writers reads every descriptor of the host, so the pauses grow while it stays unfinished.
+    private static final int AGE_PER_PAUSE = 4;
+    private static final int MAX_QUIET_PERIODS = 120;
+
     private final Path root;
     private final long quietNanos;
     private long scanEveryNanos;
@@ -35,7 +39,7 @@ final class FolderState {
     private final Map<Path, Growing> growing = new HashMap<>();
     private long nextScanNanos;
 
-    private record Growing(FileStamp stamp, long sinceNanos) {}
+    private record Growing(FileStamp stamp, long sinceNanos, long dueNanos, boolean isUnfinished) {}
 
     /** What to tell. */
     record News(List<Path> settled, List<Path> deleted, Map<Path, String> unfinished) {}
@@ -61,7 +65,7 @@ final class FolderState {
     long nanosToNext(long nowNanos) {
         long nextNanos = nextScanNanos - nowNanos;
         for (Growing file : growing.values()) {
-            nextNanos = Math.min(nextNanos, file.sinceNanos + quietNanos - nowNanos);
+            nextNanos = Math.min(nextNanos, file.dueNanos - nowNanos);
         }
         return Math.max(0, nextNanos);
     }
@@ -118,7 +122,8 @@ final class FolderState {
             return;
         }
         Growing former = growing.get(file);
-        if (former == null || !former.stamp.equals(stamp)) growing.put(file, new Growing(stamp, nowNanos));
+        if (former == null || !former.stamp.equals(stamp))
+            growing.put(file, new Growing(stamp, nowNanos, nowNanos + quietNanos, false));
     }
 
     /** Drops files that are gone, or that lay in a folder that is. */
@@ -141,10 +146,12 @@ final class FolderState {
     }
 
     private void settle(long nowNanos, News news) {
+        // The unfinished files are examined whenever any is due, so that they share one search for writers.
+        if (growing.values().stream().allMatch(file -> nowNanos - file.dueNanos < 0)) return;
         IncompleteFiles incomplete = new IncompleteFiles();
         for (Path file : List.copyOf(growing.keySet())) {
             Growing former = growing.get(file);
-            if (nowNanos - former.sinceNanos < quietNanos) continue;
+            if (nowNanos - former.dueNanos < 0 && !former.isUnfinished) continue;
             FileStamp stamp;
             try {
                 stamp = FileStamp.of(file);
@@ -159,8 +166,12 @@ final class FolderState {
                 growing.remove(file);
                 told.put(file, stamp);
                 news.settled().add(file);
+            } else if (isQuiet) {
+                long pauseNanos = Math.clamp(
+                        (nowNanos - former.sinceNanos) / AGE_PER_PAUSE, quietNanos, MAX_QUIET_PERIODS * quietNanos);
+                growing.put(file, new Growing(stamp, former.sinceNanos, nowNanos + pauseNanos, true));
             } else {
-                growing.put(file, new Growing(stamp, nowNanos));
+                growing.put(file, new Growing(stamp, nowNanos, nowNanos + quietNanos, false));
             }
         }
     }

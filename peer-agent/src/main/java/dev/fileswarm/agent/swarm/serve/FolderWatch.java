@@ -32,7 +32,7 @@ public final class FolderWatch implements AutoCloseable {
         /** A file is new, or another than it was, and has stopped growing. */
         void settled(Path file);
 
-        /** A file has stopped growing, but is held back. Repeated after each quiet period. */
+        /** A file has stopped growing, but is held back. Repeated at growing intervals. */
         default void unfinished(Path file, String reason) {}
 
         void deleted(Path file);

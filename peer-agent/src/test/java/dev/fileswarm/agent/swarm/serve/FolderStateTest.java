@@ -44,6 +44,20 @@ class FolderStateTest {
     }
 
     @Test
+    void a_file_that_stays_unfinished_is_examined_ever_more_rarely() throws Exception {
+        Path file = Files.writeString(folder.resolve("f"), "one");
+        Path companion = Files.createFile(folder.resolve("f.aria2"));
+        int examinations = 0;
+        for (long now = 0; now < 10_000; now += state.nanosToNext(now)) {
+            if (look(now).unfinished().containsKey(file)) examinations++;
+        }
+        assertThat(examinations).isBetween(20, 40);
+
+        Files.delete(companion);
+        assertThat(look(11_200).settled()).containsExactly(file);
+    }
+
+    @Test
     void a_file_that_grows_begins_its_wait_anew() throws Exception {
         Path file = Files.writeString(folder.resolve("f"), "one");
         look(0);

@@ -24,9 +24,10 @@ public record CopyChecks(SharedTrees trees, AgentLog notices) {
      */
     public void recheck(boolean evenIfNotDue) {
         trees.workingCopies().prune();
+        long copyCount = trees.all().stream().filter(tree -> !tree.isRetired()).count();
         for (SharedTree tree : trees.all()) {
             try {
-                if (trackPresence(tree)) tree.maintain(evenIfNotDue);
+                if (trackPresence(tree)) tree.maintain(evenIfNotDue, copyCount);
             } catch (IOException | UncheckedIOException e) {
                 log.warn("cannot check {}: {}", tree.copy().reference(), e.toString());
             } catch (InterruptedException e) {

@@ -45,10 +45,7 @@ final class SharedTree implements ContentSource {
 
     private static final Logger log = LoggerFactory.getLogger(SharedTree.class);
 
-    /** A copy is checked for changes during at most 1 % of the time. */
-    private static final int CHECK_PAUSE_FACTOR = 100;
-
-    /** The same share by estimate: about a millisecond for each file. */
+    /** About a millisecond for each file. */
     private static final long FIRST_PAUSE_NANOS_PER_INDEX_BYTE = 25_000;
 
     private final TreeCopy copy;
@@ -83,7 +80,7 @@ final class SharedTree implements ContentSource {
 
     // Used by the thread that calls check().
     private final Map<Integer, FileIdentity> rejected = new HashMap<>();
-    private long nextCheckNanos = System.nanoTime();
+    private final CheckSchedule schedule = new CheckSchedule(System.nanoTime());
 
     SharedTree(TreeCopy copy, CopyFolder folder, CacheBudget budget, Listener listener) {
         this.copy = copy;
@@ -279,8 +276,8 @@ final class SharedTree implements ContentSource {
 
     /** A push or a download has just checked every file. Call this before the tree is served. */
     void postponeFirstCheck() {
-        nextCheckNanos +=
-                FIRST_PAUSE_NANOS_PER_INDEX_BYTE * metadata.getFirst().content().sizeBytes();
+        schedule.postpone(
+                FIRST_PAUSE_NANOS_PER_INDEX_BYTE * metadata.getFirst().content().sizeBytes());
     }
 
     /** Takes over the cache of a copy that this one makes obsolete. Call this before the tree is served. */
@@ -328,14 +325,16 @@ final class SharedTree implements ContentSource {
     }
 
     /** Fills the cache and checks the files if that is due, and closes the metadata if no peer has read since the last call. */
-    void maintain(boolean evenIfNotDue) throws IOException, InterruptedException {
+    void maintain(boolean evenIfNotDue, long copyCount) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         try {
-            if (!evenIfNotDue && (startNanos - nextCheckNanos < 0 || (isRetired() && !isCheckWanted))) return;
+            boolean isDue =
+                    schedule.isDue(startNanos, copyCount, changedFile == null) && (isCheckWanted || !isRetired());
+            if (!isDue && !evenIfNotDue) return;
             isCheckWanted = false;
             fillCache();
             check();
-            nextCheckNanos = startNanos + CHECK_PAUSE_FACTOR * (System.nanoTime() - startNanos);
+            schedule.checked(startNanos, System.nanoTime());
         } finally {
             if (!wasRead) handle.closeIfIdle();
             wasRead = false;
