@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.access.WatchReport;
@@ -10,7 +11,9 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
+import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Map;
@@ -36,7 +39,8 @@ public final class StatusCommand extends Command {
         output().line(status.name() + " at " + status.tracker() + ": " + status.trackerState());
         output().line(output().wording("listening on ", "reachable on ") + ports(status) + ", "
                 + Count.of(status.links(), output().wording("connection", "link")));
-        output().line(Count.of(status.shares(), "file") + " shared, " + Count.of(status.downloads(), "download")
+        output().line(Count.of(status.shares(), "file") + servedArtifacts() + " shared, "
+                + Count.of(status.downloads(), "download")
                 + " running, "
                 + Sizes.of(status.uploadedBytes()) + output().wording(" uploaded", " given to others"));
         output().line("agent version " + Objects.requireNonNullElse(status.version(), "before 0.3.0"));
@@ -47,6 +51,16 @@ public final class StatusCommand extends Command {
         fields.putAll(WatchReport.of(invocation()).print(output()));
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    /** Scripts rely on the line without them. */
+    private String servedArtifacts() throws IOException {
+        if (!output().isForPerson()) return "";
+        long count = StoredTrees.served(home().file(HomeFile.STORE)).stream()
+                .map(ServedTree::artifact)
+                .distinct()
+                .count();
+        return count == 0 ? "" : " and " + Count.of(count, "artifact");
     }
 
     /** Where peers reach the agent. */

@@ -75,6 +75,8 @@ class FolderViewsTest {
         await().untilAsserted(() -> assertThat(anna.run("status").err()).contains("for anna/docs: current at v2"));
         assertThat(rows(anna)).containsExactly("anna/docs:v2 anna,ben 0 no");
 
+        assertThat(terminal(anna).run("status").out()).contains("0 files and 1 artifact shared");
+
         Files.writeString(annas.resolve(".env"), "A=1");
         await().untilAsserted(() -> assertThat(anna.run("shares", "--json").out())
                 .contains("\"state\":\"held\"", ".env (a likely secret)"));
