@@ -89,6 +89,10 @@ class PublisherKeysTest {
     @Test
     void the_operator_disables_a_writer_key_and_prunes_without_the_owner() throws IOException {
         Fileswarm job = jobOf("blog");
+        assertThat(job.run("push", source("watched"), "anna/blog", "--watch")
+                        .expect(2)
+                        .err())
+                .contains("cannot watch");
         for (String text : List.of("one", "two", "three")) out(home("anna"), "push", source(text), "blog");
 
         operator.run("admin", "writer", "disable", "blog", "ci").expect(2);
@@ -205,6 +209,10 @@ class PublisherKeysTest {
     @Test
     void a_job_that_is_set_up_wrongly_says_what_is_missing() throws IOException {
         Fileswarm job = jobOf("blog");
+        assertThat(job.run("push", source("watched"), "anna/blog", "--watch")
+                        .expect(2)
+                        .err())
+                .contains("cannot watch");
         String source = source("post");
 
         assertThat(job.run("push", source, "blog").expect(4).err()).contains("OWNER/blog");

@@ -49,11 +49,15 @@ public record PushRequest(
     }
 
     public PushRequest with(PushConsent newConsent) {
+        return with(exclude, newConsent);
+    }
+
+    public PushRequest with(List<String> newExclude, PushConsent newConsent) {
         return new PushRequest(
                 path,
                 name,
                 message,
-                exclude,
+                newExclude,
                 links,
                 snapshot,
                 rehash,

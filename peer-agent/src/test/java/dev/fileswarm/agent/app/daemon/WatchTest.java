@@ -11,6 +11,7 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
@@ -20,9 +21,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +123,20 @@ class WatchTest {
     }
 
     @Test
+    void a_file_that_is_unfinished_at_the_start_is_named_and_judged_later() throws Exception {
+        agents.push(request());
+        keepOpen("a.txt");
+        Files.setPosixFilePermissions(docs.resolve("a.txt"), PosixFilePermissions.fromString("rw-------"));
+        List<AgentEvent> events = new CopyOnWriteArrayList<>();
+
+        anna().watch(request(), 5, events::add);
+
+        assertThat(events.toString()).contains("lacks the changes to a.txt");
+        writers.forEach(Process::destroy);
+        awaitProblem("a.txt (its read access is restricted)");
+    }
+
+    @Test
     void without_a_cache_a_rewritten_file_holds_the_watch() throws Exception {
         agents.limitPushCache(0);
         watch(5);
@@ -149,6 +166,9 @@ class WatchTest {
         awaitVersion(2, State.HELD);
 
         anna().push(request("a.txt"), NOBODY);
+        assertThat(anna().push(request(), NOBODY).created())
+                .as("the pattern stays")
+                .isFalse();
         write("sub/b.txt", "edited");
         awaitVersion(4, State.CURRENT);
         assertThat(download(DOCS).resolve("a.txt")).doesNotExist();

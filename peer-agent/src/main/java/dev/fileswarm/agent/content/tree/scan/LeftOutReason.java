@@ -10,7 +10,7 @@ public enum LeftOutReason {
     BYTECODE("Python bytecode that receivers would compile again"),
     DELETED("deleted files that a program still has open"),
     EDITOR_FILE("editors' swap, backup and lock files"),
-    UNFINISHED("unfinished files, which follow when they are finished");
+    UNFINISHED("unfinished files");
 
     private final String description;
 

@@ -96,6 +96,7 @@ final class ChangeScreen implements ScanScreen {
         String finding = path + (isCredential ? " (a likely secret)" : " (its read access is restricted)");
         if (!isPublished && !accepted.contains(finding) && newFindings.size() < MAX_REMEMBERED)
             newFindings.add(finding);
+        if (unfinished.containsKey(path) && !accepted.contains(finding)) return; // judged when it is finished
         if (findings.size() < MAX_REMEMBERED || path.endsWith("/")) findings.add(finding);
     }
 

@@ -54,15 +54,15 @@ record WatchRecord(int format, Settings settings, LastPush last, List<Long> made
             return FolderScans.like(options).withoutEditorFiles();
         }
 
-        /** A push by hand decides which files belong to the folder, but keeps the watch's other options. */
+        /** A push by hand may add patterns and choose how links are taken, but drops no protection of the watch. */
         Settings selectingLike(PushRequest request) {
+            List<String> exclude = Stream.concat(
+                            options.exclude().stream()
+                                    .filter(pattern -> !request.exclude().contains(pattern)),
+                            request.exclude().stream())
+                    .toList();
             return new Settings(
-                    path,
-                    artifact,
-                    tag,
-                    new PushOptions(request.exclude(), request.links(), options.snapshot()),
-                    strategy,
-                    keep);
+                    path, artifact, tag, new PushOptions(exclude, request.links(), options.snapshot()), strategy, keep);
         }
 
         /** A push that any concern stops. */

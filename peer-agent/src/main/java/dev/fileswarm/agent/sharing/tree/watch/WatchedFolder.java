@@ -85,16 +85,21 @@ final class WatchedFolder {
         if (files.isEmpty())
             return status(
                     isPending ? WatchStatus.State.PENDING : WatchStatus.State.CURRENT, null, Advice.NONE, polling);
-        String names = Count.listed(
-                files.entrySet().stream().map(file -> Printable.escaped(file.getKey()) + " (" + file.getValue() + ")"),
-                files.size(),
-                MAX_NAMED);
+
         return status(
                 WatchStatus.State.WAITING,
-                "it pushes all changes except " + names,
+                "it pushes all changes except " + describe(files),
                 Advice.of("a file follows when it is finished, or at once with: ")
                         .command(record.settings().command()),
                 polling);
+    }
+
+    static String describe(Map<String, String> unfinished) {
+        return Count.listed(
+                unfinished.entrySet().stream()
+                        .map(file -> Printable.escaped(file.getKey()) + " (" + file.getValue() + ")"),
+                unfinished.size(),
+                MAX_NAMED);
     }
 
     private WatchStatus status(

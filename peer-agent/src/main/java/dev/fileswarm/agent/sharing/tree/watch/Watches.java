@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.tree.share.PushSupervisor;
@@ -137,12 +138,14 @@ public final class Watches implements AutoCloseable {
                         new Readiness(timing, Set.of(), restless, urgency),
                         timing.quiet());
                 try {
-                    PushReport report = push.run(request, listener);
+                    PushReport report =
+                            push.run(request.with(settings.options().exclude(), request.consent()), listener);
+                    Map<String, String> unfinished = push.listing().orElseThrow().unfinished;
+                    if (!unfinished.isEmpty())
+                        listener.on(new AgentEvent.Warning("this version lacks the changes to "
+                                + WatchedFolder.describe(unfinished) + "; they follow when they are finished"));
                     if (urgency == Readiness.Urgency.FIRST || stopped != null)
-                        replace(
-                                stopped,
-                                push.recordAfter(report),
-                                push.listing().orElseThrow().unfinished);
+                        replace(stopped, push.recordAfter(report), unfinished);
                     return report;
                 } catch (AgentException e) {
                     Optional<Path> changed = push.restlessFile(e);
