@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
+import dev.fileswarm.agent.service.event.NoticeLines;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +46,15 @@ public final class InboxCommand extends Command {
 
     private void show(PeopleService people, NoticeEntry entry) throws AgentException, IOException {
         if (!all && !isForPeople(entry.notice())) return;
-        output().line(NoticeText.of(entry, output()));
-        output().event(NoticeText.typeOf(entry.notice()), NoticeText.fieldsOf(entry));
+        if (entry.notice() instanceof Notice.Note note && !all && !output().isForPerson()) {
+            output().warn(NoticeLines.of(note)); // a program gets such rows only with --all
+        } else {
+            output().line(NoticeText.of(entry, output()));
+            output().event(NoticeText.typeOf(entry.notice()), NoticeText.fieldsOf(entry));
+            count++;
+        }
         output().requireWritten();
         people.markRead(List.of(entry.number()));
-        count++;
     }
 
     private static boolean isForPeople(Notice notice) {

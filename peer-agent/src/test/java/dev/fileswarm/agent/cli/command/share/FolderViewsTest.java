@@ -80,6 +80,8 @@ class FolderViewsTest {
         Files.writeString(annas.resolve(".env"), "A=1");
         await().untilAsserted(() -> assertThat(anna.run("shares", "--json").out())
                 .contains("\"state\":\"held\"", ".env (a likely secret)"));
+        var inbox = await().until(() -> anna.run("inbox"), ran -> ran.err().contains("is held"));
+        assertThat(inbox.out()).doesNotContain("is held");
         homes.stop(anna);
         assertThat(anna.run("status").err()).contains("are pushed only while an agent");
 
