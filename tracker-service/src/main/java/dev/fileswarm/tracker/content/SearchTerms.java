@@ -125,7 +125,8 @@ final class SearchTerms {
     private static boolean areJoined(LetterRun left, LetterRun right, Matcher joiner) {
         return !left.isUnspaced()
                 && !right.isUnspaced()
-                && joiner.region(left.end(), right.start()).matches();
+                && joiner.region(/* start= */ left.end(), /* end= */ right.start())
+                        .matches();
     }
 
     private static boolean isAscii(String text) {

@@ -5,6 +5,7 @@ import dev.fileswarm.tracker.shared.Caches;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.bson.BsonBinaryReader;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
@@ -37,13 +38,13 @@ public final class DecodingCache<T> {
     }
 
     public List<T> find(Bson which) {
-        return mongo.execute(
+        return Objects.requireNonNull(mongo.execute(
                 type,
                 collection -> collection
                         .find(which, RawBsonDocument.class)
                         .batchSize(BATCH)
                         .map(raw -> decoded.get(bytesOf(raw)))
-                        .into(new ArrayList<>()));
+                        .into(new ArrayList<>())));
     }
 
     /** A copy, because the document may share its array with the whole answer. */

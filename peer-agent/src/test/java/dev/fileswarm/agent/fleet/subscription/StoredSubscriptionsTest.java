@@ -13,10 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StoredSubscriptionsTest {
-    private static final String LIST = """
-    {"format":%d,"subscriptions":[{"reference":"anna/app","folder":"/srv","keep":3,"maxBytes":9,
-    "onUpdate":"reload","hookTimeoutSeconds":60,"outsideLinks":false%s}]}""";
-
     @TempDir
     Path home;
 
@@ -30,7 +26,9 @@ class StoredSubscriptionsTest {
     5 | ,"include":["a/"],"exclude":["b"]
     """)
     void each_format_is_written_as_it_was_read(int format, String fields) throws Exception {
-        String stored = LIST.formatted(format, fields);
+        String stored = """
+        {"format":%d,"subscriptions":[{"reference":"anna/app","folder":"/srv","keep":3,"maxBytes":9,
+        "onUpdate":"reload","hookTimeoutSeconds":60,"outsideLinks":false%s}]}""".formatted(format, fields);
         Path file = Files.writeString(home.resolve("subscriptions.json"), stored);
 
         SubscriptionList.load(home, List.of()).save(home);

@@ -68,8 +68,8 @@ final class OpenCopy implements Closeable {
         this.blockHashes = blockHashes;
         this.identities = identities;
         this.mapped = mapped;
-        if (copy.origin() == TreeCopy.Origin.PUSHED
-                && folder.standIns().toFile().list() instanceof String[] names) {
+        String[] names = folder.standIns().toFile().list();
+        if (copy.origin() == TreeCopy.Origin.PUSHED && names != null) {
             for (String name : names) standIns.put(name, folder.standIns().resolve(name));
         }
     }

@@ -21,7 +21,7 @@ public interface PushSupervisor {
         return options;
     }
 
-    /** @param shrinkage the warning that most of the tag's version is gone */
+    /** Judges the finished scan, and the warning that most of the tag's version is gone, if there is one. */
     default void review(ScanSummary scan, @Nullable String shrinkage)
             throws AgentException, IOException, InterruptedException {}
 
