@@ -261,6 +261,7 @@ class PageTest {
         browser.click("dialog button", "Choose this folder");
         browser.click("dialog input[name=watch]");
         browser.click("dialog button", "Push");
+        browser.await("dialog code", "subscribe pete/diary");
         browser.confirm("Done");
         Files.writeString(diary.resolve("tuesday.txt"), "rain");
         browser.await(ROW, "Current at v2");

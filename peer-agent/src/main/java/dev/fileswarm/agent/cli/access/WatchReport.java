@@ -6,9 +6,11 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.tree.watch.Watches;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
@@ -23,7 +25,7 @@ public record WatchReport(List<WatchStatus> watches, List<String> idlePaths) {
     private static final int WATCHES_REVISION = 6;
 
     /** Asks the running agent. Without one, or with one of an earlier release, the stored watches are idle. */
-    public static WatchReport of(Invocation invocation) throws IOException, AgentException {
+    public static WatchReport of(Invocation invocation) throws IOException {
         List<String> stored = Watches.storedPaths(invocation.home().file(HomeFile.STORE));
         Optional<LocalApiAddress> address =
                 invocation.agent().address().filter(agent -> agent.revision() >= WATCHES_REVISION);
@@ -31,8 +33,18 @@ public record WatchReport(List<WatchStatus> watches, List<String> idlePaths) {
         try {
             return new WatchReport(
                     new LocalApiClient(address.get()).agent().trees().watches(), List.of());
-        } catch (ConnectException ended) {
+        } catch (ConnectException | AgentException ended) {
             return new WatchReport(List.of(), stored);
+        }
+    }
+
+    /** Warns that moving a tag to this version holds the tag's watch. */
+    public void warnOfMove(ArtifactVersion version, String tag, Output output) {
+        for (WatchStatus watch : watches) {
+            if (Reference.parse(watch.artifact()).equals(version.artifact())
+                    && watch.tag().equals(tag)
+                    && watch.version() != version.number())
+                output.warn("this holds the watch of " + watch.path() + " until you push that folder by hand");
         }
     }
 

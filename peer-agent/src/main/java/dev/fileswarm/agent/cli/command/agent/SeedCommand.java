@@ -4,6 +4,7 @@ import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.output.AgentReporter;
@@ -76,6 +77,9 @@ public final class SeedCommand extends AgentCommand {
                     "the agent of " + peer + " is already running, and keeps its name and address",
                     Advice.of("omit --name and --bind, or first run: ").command("stop"));
         }
+        output().note(Advice.of(
+                        "the running agent serves these files to every machine, also after Ctrl-C; to end that: ")
+                .command("withdraw " + ShellWord.of(seeded.toString())));
         try {
             seed(agent().start());
         } catch (AgentEndedException e) {

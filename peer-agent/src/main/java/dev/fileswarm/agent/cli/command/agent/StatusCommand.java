@@ -69,7 +69,7 @@ public final class StatusCommand extends Command {
         return status.udpPort() == null ? tcp : tcp + " and UDP port " + status.udpPort();
     }
 
-    private ExitStatus notRunning() throws IOException, AgentException {
+    private ExitStatus notRunning() throws IOException {
         SharedHome.describe(home()).ifPresent(output()::warn);
         output().line(output().wording("the agent is not running", "no agent runs for " + home().folder()));
         WatchReport.of(invocation()).print(output());

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -35,6 +36,7 @@ public final class TagMoves {
         ArtifactVersion version = change.version();
         RolloutId id = RolloutId.of(version, new Reference.Tag(tag), change.counter());
         TagChange.warningAbout(change.superseded()).ifPresent(invocation.output()::warn);
+        WatchReport.of(invocation).warnOfMove(version, tag, invocation.output());
         if (Objects.equals(version.completeCopies(), 0)
                 && !RolloutWatch.inThisProcess(invocation).isRecovering(id.owner(), id.name(), id.tag()))
             invocation

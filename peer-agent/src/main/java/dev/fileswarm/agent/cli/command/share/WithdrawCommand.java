@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -60,6 +61,7 @@ public final class WithdrawCommand extends Command {
                 .toList();
         List<String> others =
                 files.stream().filter(word -> !ofUnfinished.contains(word)).toList();
+        List<String> watched = new ArrayList<>(Watches.storedPaths(home().file(HomeFile.STORE)));
         List<Share> withdrawn = new ArrayList<>();
         if (!others.isEmpty()) withdrawn.addAll(withdrawShared(others));
         for (String word : ofUnfinished) withdrawn.addAll(withdrawOrCancel(word, namedBy(word, unfinished)));
@@ -67,6 +69,9 @@ public final class WithdrawCommand extends Command {
             output().line(output().wording(
                             "withdrew " + share.name(), "withdrawn " + share.name() + "  " + share.content()));
         }
+        watched.removeAll(Watches.storedPaths(home().file(HomeFile.STORE)));
+        for (String path : watched)
+            output().note(path + " is no longer watched; other machines keep and serve their copies");
         if (!reachesTracker(agent().start()))
             output().note(
                             "the tracker is not answering, and will be told later; until then it may list what you withdrew");

@@ -2,7 +2,7 @@
 
 import { Command } from '/kit/copy.js';
 import { Dialog } from '/kit/dialog.js';
-import { count, size } from '/kit/format.js';
+import { count, shellWord, size } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
@@ -100,9 +100,9 @@ export function WatchOption({ path, target, ...input }) {
   return html`<label class="option"><input type="checkbox" name="watch" ...${input} />Keep it current: push every change, and keep only the last few of those versions</label>`;
 }
 
-/** @param {{title: string, request: {options: ?PushOptions, watch: boolean}, onBadName?: (reason: string) => void, onClose: () => void}} props */
+/** @param {{title: string, request: {name: string, options: ?PushOptions, watch: boolean}, onBadName?: (reason: string) => void, onClose: () => void}} props */
 export function PushTask(props) {
-  const outcome = (/** @type {any} */ report) => pushOutcome(report, props.request.options ?? DEFAULT_OPTIONS, props.request.watch);
+  const outcome = (/** @type {any} */ report) => pushOutcome(report, props.request.options ?? DEFAULT_OPTIONS, props.request);
   return html`<${TaskDialog} ...${props} route="pushes" anyway="Push anyway" outcome=${outcome} />`;
 }
 
@@ -147,16 +147,17 @@ export function describeOptions({ exclude, links, snapshot }) {
  * @param {{version: Version, created: boolean, cached: string, warning: ?string,
  *   summary: Record<'likelySecrets' | 'restricted' | 'incomplete', {count: number, paths: string[]}>}} report
  * @param {PushOptions} options
- * @param {boolean} isWatched
+ * @param {{name: string, watch: boolean}} request
  */
-function pushOutcome({ version, created, cached, warning, summary: { likelySecrets, restricted, incomplete } }, { snapshot }, isWatched) {
+function pushOutcome({ version, created, cached, warning, summary: { likelySecrets, restricted, incomplete } }, { snapshot }, { name, watch: isWatched }) {
   const secretCount = likelySecrets.count + restricted.count;
   const reference = `${version.owner}/${version.name}:v${version.number}`;
+  const target = targetOf({ artifact: `${version.owner}/${version.name}`, tag: name.split(':')[1] ?? 'latest' });
   return html`
     <${Notice} tone="success" title=${created ? `Pushed ${reference}` : `Unchanged since ${reference}`}>
       ${count(version.files, 'file')}, ${size(version.size)}. ${version.attributes.private ? 'Only its readers can' : 'Other machines'} get it with this command.
     <//>
-    <${Command} text=${`fileswarm get ${reference}`} />
+    <${Command} text=${isWatched ? `fileswarm subscribe ${shellWord(target)} --into ${shellWord(version.name)}` : `fileswarm get ${reference}`} />
     ${isWatched && html`<p>The agent now pushes every change, also after a restart. Machines that subscribe get each version.</p>`}
     ${!snapshot && !isWatched && RISKY_EDITS[cached] && html`<p class="muted">Editing ${RISKY_EDITS[cached]} can make this version unavailable from this machine.</p>`}
     ${warning && html`<${Notice} tone="warning"><span class="wrap">${warning}</span><//>`}

@@ -85,7 +85,9 @@ class FolderViewsTest {
         homes.stop(anna);
         assertThat(anna.run("status").err()).contains("are pushed only while an agent");
 
-        succeed(homes.start(anna, "anna"), "withdraw", annas.toString());
+        homes.start(anna, "anna");
+        assertThat(anna.run("tag", "docs:v1", "latest").err()).contains("this holds the watch");
+        assertThat(anna.run("withdraw", annas.toString()).err()).contains("is no longer watched");
         assertThat(anna.run("shares", "--json").out()).doesNotContain("anna/docs");
     }
 
@@ -101,6 +103,7 @@ class FolderViewsTest {
 
         homes.stop(anna);
         assertThat(seed.get().status()).as(seed.get().err()).isZero();
+        assertThat(seed.get().err()).contains("also after Ctrl-C");
         assertThat(seed.get().out()).contains("seeding " + shared, "no longer watched");
     }
 
