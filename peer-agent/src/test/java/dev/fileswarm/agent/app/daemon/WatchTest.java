@@ -3,6 +3,7 @@ package dev.fileswarm.agent.app.daemon;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
@@ -25,13 +26,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Anna watches {@code docs}, and Ben downloads what its tag points to. */
+@Tag("slow")
 class WatchTest {
 
     private static final WatchTiming FAST = new WatchTiming(Duration.ofMillis(30));
@@ -98,6 +103,24 @@ class WatchTest {
 
         anna().push(request(), NOBODY);
         assertThat(served()).containsExactly(6L);
+    }
+
+    @Test
+    void a_pruned_version_is_no_longer_served_when_the_tracker_hears_of_it() throws Exception {
+        CompletableFuture<List<Long>> atRemoval = new CompletableFuture<>();
+        agents.tracker.intercept(request -> {
+            if (request.getMethod().equals("DELETE")
+                    && request.getUrl().encodedPath().endsWith("/versions/2"))
+                atRemoval.complete(assertDoesNotThrow(this::served));
+            return null;
+        });
+        watch(1);
+        for (int number = 2; number <= 4; number++) {
+            write("a.txt", "text " + number);
+            awaitVersion(number, State.CURRENT);
+        }
+
+        assertThat(atRemoval.get(30, TimeUnit.SECONDS)).isNotEmpty().doesNotContain(2L);
     }
 
     @Test

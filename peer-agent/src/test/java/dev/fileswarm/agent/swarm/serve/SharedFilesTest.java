@@ -103,7 +103,7 @@ class SharedFilesTest {
 
             sharedFiles.recheck();
 
-            assertThat(umount.start().waitFor()).isZero();
+            await().until(() -> umount.start().waitFor() == 0); // a process that is just starting has every descriptor
         }
     }
 

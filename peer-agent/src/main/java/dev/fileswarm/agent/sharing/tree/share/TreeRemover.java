@@ -74,11 +74,11 @@ public final class TreeRemover {
                 .reversed()) {
             if (version.neededFor() != null) continue;
             boolean isMade = made.contains(version.number());
+            // The copy goes first: after a crash, the next pruning finds only the versions that the tracker still has.
+            pushedCopiesOf(version.reference()).stream()
+                    .filter(tree -> isMade || isRetired.test(tree))
+                    .forEach(trees::remove);
             if (isMade && removals.isOwn(artifact)) remove(Reference.parse(version.reference()), /* untag= */ false);
-            else
-                pushedCopiesOf(version.reference()).stream()
-                        .filter(tree -> isMade || isRetired.test(tree))
-                        .forEach(trees::remove);
             freed.add(version.number());
         }
         return freed;

@@ -142,7 +142,7 @@ final class WatchLoop {
     }
 
     private void probe() {
-        if (folder.probe()) changed();
+        folder.probe(this::changed);
     }
 
     private void walk() throws InterruptedException {

@@ -176,13 +176,14 @@ final class WatchedFolder {
         restless.clear();
     }
 
-    /** Returns whether a push is needed, because an unfinished file is finished or gone, or a disk is. */
-    boolean probe() {
+    /** Reports a change if an unfinished file is finished or gone, or if the folder is gone. */
+    void probe(Runnable onChange) {
         Path root = record.settings().folder();
         try {
             new WatchGuard(parts, record).requireFolder();
         } catch (AgentException e) {
-            return hold == null;
+            if (hold == null) onChange.run();
+            return;
         }
         Readiness readiness = new Readiness(timing, Set.of(), Set.of(), Readiness.Urgency.OVERDUE);
         Map<String, String> still = new TreeMap<>();
@@ -194,9 +195,9 @@ final class WatchedFolder {
                 log.debug("{} is gone: {}", file, e.toString());
             }
         }
-        boolean isNeeded = still.size() < unfinished.size();
+        // In this order, so that the status is never "current" in between.
+        if (still.size() < unfinished.size()) onChange.run();
         unfinished = still;
-        return isNeeded;
     }
 
     /** Returns whether the folder has changed since the last push or walk. */
