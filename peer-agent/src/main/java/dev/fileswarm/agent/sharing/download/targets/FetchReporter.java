@@ -62,6 +62,7 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     }
 
     private void relay(AgentEvent event) {
+        announce(); // first, because the caller may block
         if (!event.equals(WAKE_UP)) listener.on(event);
     }
 
