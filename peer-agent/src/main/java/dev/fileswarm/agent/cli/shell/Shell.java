@@ -208,7 +208,7 @@ public final class Shell {
                 .isPresent();
     }
 
-    /** After a typo, people type the command again without reading the question. It then runs next, and there is no answer. */
+    /** Returns empty if the user types a command instead of an answer. The shell runs that command next. */
     private Optional<String> answerUnlessCommand(String question) {
         Optional<String> answer = console.answer(question);
         ShellLine line = withoutOwnName(ShellLine.of(answer.orElse("")));

@@ -119,7 +119,7 @@ final class OpenFiles implements AutoCloseable {
         for (Entry entry : unused) entry.file.close();
     }
 
-    /** Closes each file once nobody reads it. A later read opens it again. */
+    /** Closes each file when its last read ends. A later read opens it again. */
     @Override
     public void close() throws IOException {
         List<Entry> all;

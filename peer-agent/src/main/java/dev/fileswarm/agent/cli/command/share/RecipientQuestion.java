@@ -36,7 +36,7 @@ record RecipientQuestion(Invocation invocation) {
                 name);
     }
 
-    /** The same for {@code offer}, where a recipient is an operand that is no file. */
+    /** The same for {@code offer}, where a recipient is an operand that does not name a file. */
     void beforeOffer(List<String> files, List<String> missing) throws IOException {
         if (files.isEmpty() || !new Confirmation(invocation).isInteractive()) return;
         List<String> readers = new ArrayList<>();
