@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.content.store.InterruptedWrites;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.subscription.Subscriptions;
@@ -138,6 +139,7 @@ public final class Agent implements AgentService, AutoCloseable {
         boolean isComplete = false;
         try {
             opened.add(HomeLock.tryLock(settings.file(HomeFile.AGENT_LOCK)).orElseThrow(() -> inUse(settings)));
+            InterruptedWrites.deleteInHome(settings.home());
             PeerIdentity identity = PeerIdentity.loadOrCreate(settings.file(HomeFile.KEY));
             KnownCluster cluster = KnownCluster.find(tracker, settings.file(HomeFile.CLUSTER), knownPeers);
             this.trackerId = cluster.trackerId();

@@ -6,6 +6,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -39,7 +40,12 @@ public final class PrivateFiles {
     private static void write(Path file, String text, boolean isDurable) throws IOException {
         createFolder(file.getParent());
         try {
-            replace(file, text, isDurable);
+            try {
+                replace(file, text, isDurable);
+            } catch (NoSuchFileException e) {
+                // A starting agent may have taken the temporary file for that of an interrupted write.
+                replace(file, text, isDurable);
+            }
         } catch (ClosedByInterruptException e) {
             throw e; // the writer is to end, and the disk is well
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.InterruptedWrites;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -91,6 +92,7 @@ public final class SubscribedFolder implements AutoCloseable {
             }
             SubscribedFolder folder =
                     new SubscribedFolder(path, lock, read(path).orElseGet(() -> FolderRecord.empty(artifact)));
+            InterruptedWrites.deleteIn(path.resolve(OWN_FOLDER));
             folder.stateFile.reserve();
             lock = null;
             return folder;

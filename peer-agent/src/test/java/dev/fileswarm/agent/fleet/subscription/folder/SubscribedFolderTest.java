@@ -38,6 +38,15 @@ class SubscribedFolderTest {
     }
 
     @Test
+    void opening_deletes_the_state_that_a_killed_agent_was_writing() throws Exception {
+        Path draft = Files.createTempFile(Files.createDirectory(path.resolve(".fileswarm")), ".state.json", ".tmp");
+
+        SubscribedFolder.open(path, "anna/app").close();
+
+        assertThat(draft).doesNotExist();
+    }
+
+    @Test
     void the_state_of_an_earlier_release_opens() throws Exception {
         Files.writeString(Files.createDirectory(path.resolve(".fileswarm")).resolve("state.json"), """
                 {"format":1,"artifact":"anna/app","versions":[{"number":3,"tree":"t","body":"b","file":null,\
