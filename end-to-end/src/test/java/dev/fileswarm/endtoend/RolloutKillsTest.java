@@ -39,12 +39,7 @@ class RolloutKillsTest {
     Path folder;
 
     @Test
-    void a_kill_of_each_part_loses_nothing() throws Exception {
-        rounds(3);
-    }
-
-    @Test
-    void nor_does_a_kill_at_any_moment() throws Exception {
+    void a_kill_of_any_part_at_any_moment_loses_nothing() throws Exception {
         rounds(TestSize.of(6, 30));
     }
 
