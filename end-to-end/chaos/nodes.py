@@ -14,6 +14,7 @@ from hosts import Network
 
 # Far longer than any fault, so that only a hang reaches it.
 TIMEOUT_SECONDS = 240
+FAULT_STATUSES = (1, 5)  # a failure, and no source
 # Servers are killed before the optimizing compiler pays off. Commands get no options, which would keep them cold.
 SERVER_OPTIONS = "FILESWARM_JAVA_OPTS=-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"
 
@@ -155,6 +156,7 @@ class Machine(Node):
         if outcome.status > 0:
             is_explained = any(error["code"] not in ("internal", "agent-failed") for error in outcome.lines("error"))
             history.require(is_explained, f"{title} failed without a clear error: {done.stderr}")
+            history.require(outcome.status in FAULT_STATUSES, f"{title} blames its user for a fault: {outcome}")
         return outcome
 
     def must(self, *arguments: str) -> Outcome:
