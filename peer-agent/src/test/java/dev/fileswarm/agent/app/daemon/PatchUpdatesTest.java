@@ -256,6 +256,9 @@ class PatchUpdatesTest extends SubscriberFixture {
         "step-100.pt, step-200.pt, true",
         "best.pt, final.pt, false",
         "step-9-rank0.pt step-9-rank1.pt, step-10-rank0.pt step-10-rank1.pt, false",
+        "ep1-ba100-rank0.pt ep1-ba100-rank1.pt, ep2-ba200-rank0.pt ep2-ba200-rank1.pt, false",
+        "s1/rank0/m-1.pt s1/rank1/m-1.pt, s2/rank0/m-2.pt s2/rank1/m-2.pt, true",
+        "best-rank0.pt best-rank1.pt, final-rank0.pt final-rank1.pt, false",
         "old/a.pt old/b.pt, new/a.pt new/b.pt, false"
     })
     void renamed_weights_find_their_base(String before, String after, boolean keepsFormer) throws Exception {
