@@ -8,6 +8,7 @@ import de.bwaldvogel.mongo.backend.QueryResult;
 import de.bwaldvogel.mongo.backend.memory.MemoryCollection;
 import de.bwaldvogel.mongo.bson.Document;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -80,6 +81,30 @@ final class JournaledCollection extends MemoryCollection {
         return IntStream.range(0, positions)
                 .filter(position -> getDocument(position) != null)
                 .mapToObj(position -> new DocumentWithPosition<>(getDocument(position), position));
+    }
+
+    /** A page in the order of ids ends with its last document. The superclass would match and sort the whole range. */
+    @Override
+    protected QueryResult queryDocuments(
+            Document query, Document orderBy, int skip, int limit, int batchSize, Document fields) {
+        if (limit > 0
+                && query != null
+                && orderBy != null
+                && orderBy.size() == 1
+                && orderBy.get(getIdField()) instanceof Integer direction
+                && Math.abs(direction) == 1
+                && !getIndexes().isEmpty()
+                && getIndexes().getFirst() instanceof TextUniqueIndex ids) {
+            TextLookup.Range range = TextLookup.Range.wanted(query, getIdField());
+            if (range != null) {
+                List<Integer> page = ids.inOrder(range, direction > 0)
+                        .filter(position -> documentMatchesQuery(getDocument(position), query))
+                        .limit((long) skip + limit)
+                        .toList();
+                return super.matchDocuments(new Document(), page, orderBy, skip, limit, batchSize, fields);
+            }
+        }
+        return super.queryDocuments(query, orderBy, skip, limit, batchSize, fields);
     }
 
     /** An index answers a lookup by texts exactly. The superclass would compare each result with each text again, in quadratic time. */

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SequencedCollection;
 import java.util.stream.Stream;
 
 /**
@@ -73,10 +74,10 @@ final class TextLookup {
                     .orElse(null);
         }
 
-        <V> Collection<V> in(NavigableMap<String, V> all) {
+        <V> SequencedCollection<V> in(NavigableMap<String, V> all) {
             return from.compareTo(to) > 0
                     ? List.of()
-                    : all.subMap(from, true, to, true).values();
+                    : all.subMap(from, true, to, true).sequencedValues();
         }
     }
 }

@@ -7,7 +7,12 @@ import de.bwaldvogel.mongo.bson.Document;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SequencedCollection;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * A unique index that also serves queries which say more than its key: "this id, if it is still older than that" need not
@@ -54,6 +59,16 @@ final class TextUniqueIndex extends MemoryUniqueIndex {
     protected synchronized Integer removeDocument(KeyValue key) {
         if (isOfIds() && key.get(0) instanceof String text) texts.remove(text);
         return super.removeDocument(key);
+    }
+
+    /** The positions of the ids in a range, with both ends, read as they are consumed. The caller holds the store's lock. */
+    Stream<Integer> inOrder(TextLookup.Range range, boolean isAscending) {
+        SequencedCollection<Integer> found = range.in(texts);
+        // A stream of the collection itself would count the whole range first.
+        return StreamSupport.stream(
+                Spliterators.spliteratorUnknownSize(
+                        (isAscending ? found : found.reversed()).iterator(), Spliterator.ORDERED),
+                false);
     }
 
     private boolean isOfIds() {

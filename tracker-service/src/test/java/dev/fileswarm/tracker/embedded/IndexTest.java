@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A collection with indexes answers like one without, whatever was done to it. */
@@ -39,6 +40,29 @@ class IndexTest {
     @Tag("slow")
     void answers_are_those_of_a_collection_without_indexes_with_more_seeds(long seed) {
         compareAnswers(seed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, c d", "-1, g f"})
+    void a_page_in_the_order_of_ids_reads_no_document_beyond_it(int direction, String expected) {
+        StoreClient.inStore(folder, database -> {
+            var letters = database.getCollection("letters");
+            letters.insertMany("ihgfedcba"
+                    .chars()
+                    .mapToObj(letter ->
+                            new Document("_id", Character.toString(letter)).append("divisor", letter == 'e' ? 0 : 1))
+                    .toList());
+            Document failsAtE =
+                    Document.parse("{_id: {$gt: 'a', $lt: 'i'}, $expr: {$eq: [{$divide: [1, '$divisor']}, 1]}}");
+
+            assertThat(letters.find(failsAtE)
+                            .sort(new Document("_id", direction))
+                            .skip(1)
+                            .limit(2)
+                            .map(found -> found.getString("_id"))
+                            .into(new ArrayList<String>()))
+                    .containsExactly(expected.split(" "));
+        });
     }
 
     private void compareAnswers(long seed) {
