@@ -20,6 +20,7 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.UpdatePreview;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.PruneListener;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import java.io.IOException;
@@ -105,7 +106,8 @@ public interface TreesService {
     List<OldVersion> oldVersions(String artifact, int keep) throws AgentException, IOException, InterruptedException;
 
     /** Removes the {@link #oldVersions} that are not needed. A writer only withdraws the copies that it has pushed. */
-    PruneReport prune(String artifact, int keep) throws AgentException, IOException, InterruptedException;
+    PruneReport prune(String artifact, int keep, PruneListener listener)
+            throws AgentException, IOException, InterruptedException;
 
     /** Returns the current and the removed writers of an artifact. Without an owner, it is this peer's. */
     List<ArtifactWriter> writers(String artifact) throws AgentException, IOException, InterruptedException;

@@ -27,6 +27,7 @@ import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.PruneListener;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
@@ -221,8 +222,9 @@ record Trees(
     }
 
     @Override
-    public PruneReport prune(String artifact, int keep) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> remover.prune(parse(artifact), keep));
+    public PruneReport prune(String artifact, int keep, PruneListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return DiskProblems.explaining(() -> remover.prune(parse(artifact), keep, listener));
     }
 
     @Override

@@ -106,9 +106,11 @@ final class ArtifactActions {
         }
 
         @Override
-        public void remove(List<OldVersion> versions) throws IOException {
-            for (OldVersion version : versions)
+        public void remove(List<OldVersion> versions, Runnable afterEach) throws IOException {
+            for (OldVersion version : versions) {
                 tracker.artifacts().removeVersion(owner, name, version.number(), /* untag= */ false);
+                afterEach.run();
+            }
         }
     }
 }

@@ -72,7 +72,9 @@ final class KeepOption {
 
     private static PruneReport pruneTo(int newest, Invocation invocation, Reference artifact)
             throws AgentException, IOException, InterruptedException {
-        return invocation.agent().call(agent -> agent.trees().prune(artifact.toString(), newest));
+        try (Pruning.Progress progress = new Pruning.Progress(invocation.output())) {
+            return invocation.agent().call(agent -> agent.trees().prune(artifact.toString(), newest, progress));
+        }
     }
 
     private static String describeFreed(PruneReport report, Reference artifact) {

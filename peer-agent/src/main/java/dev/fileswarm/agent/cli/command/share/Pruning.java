@@ -9,12 +9,14 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.PruneListener;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +34,21 @@ public final class Pruning {
         /** Those that are not among the {@code keep} newest, newest first. */
         List<OldVersion> beyond(int keep) throws AgentException, IOException, InterruptedException;
 
-        void remove(List<OldVersion> versions) throws AgentException, IOException, InterruptedException;
+        void remove(List<OldVersion> versions, Runnable afterEach)
+                throws AgentException, IOException, InterruptedException;
+    }
+
+    /** Shows how many versions are gone, until it is closed. */
+    record Progress(Output output) implements PruneListener, AutoCloseable {
+        @Override
+        public void progress(int done, int total) {
+            output.progress("removing old versions: " + done + " of " + total);
+        }
+
+        @Override
+        public void close() {
+            output.progress("");
+        }
     }
 
     public Pruning(Invocation invocation, Reference artifact, int keep, Versions source) {
@@ -82,7 +98,10 @@ public final class Pruning {
         List<OldVersion> unneeded = source.beyond(keep).stream()
                 .filter(Set.copyOf(planned)::contains)
                 .toList();
-        source.remove(unneeded.reversed());
+        AtomicInteger done = new AtomicInteger();
+        try (Progress shown = new Progress(output)) {
+            source.remove(unneeded.reversed(), () -> shown.progress(done.incrementAndGet(), unneeded.size()));
+        }
         return unneeded;
     }
 

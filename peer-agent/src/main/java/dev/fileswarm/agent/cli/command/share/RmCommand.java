@@ -142,9 +142,13 @@ public final class RmCommand extends Command {
         }
 
         @Override
-        public void remove(List<OldVersion> versions) throws AgentException, IOException, InterruptedException {
+        public void remove(List<OldVersion> versions, Runnable afterEach)
+                throws AgentException, IOException, InterruptedException {
             invocation.agent().call(agent -> {
-                for (OldVersion version : versions) agent.trees().remove(version.reference(), /* untag= */ false);
+                for (OldVersion version : versions) {
+                    agent.trees().remove(version.reference(), /* untag= */ false);
+                    afterEach.run();
+                }
                 return versions;
             });
         }

@@ -3,10 +3,12 @@ package dev.fileswarm.agent.sharing.tree.share;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds and withdraws the copies that the words of {@code withdraw} name. Thread-safe. */
@@ -36,11 +38,20 @@ public record NamedTrees(SharedTrees trees) {
      * may be the last copy of its version, so a path or a bare name leaves it alone.
      */
     public List<Share> withdraw(List<String> words) {
+        return withdrawIf(copy -> copy.isWithdrawnBy(words));
+    }
+
+    /** Stops serving a version or an artifact that has been removed. */
+    void withdrawRemoved(Reference removed) {
+        withdrawIf(copy -> copy.isOf(removed));
+    }
+
+    private List<Share> withdrawIf(Predicate<TreeCopy> condition) {
         List<Share> withdrawn = new ArrayList<>();
-        trees.discardPending(entry -> entry.copy().isWithdrawnBy(words)).forEach(copy -> withdrawn.add(copy.toShare()));
+        trees.discardPending(entry -> condition.test(entry.copy())).forEach(copy -> withdrawn.add(copy.toShare()));
         for (SharedTree tree : trees.all()) {
             TreeCopy copy = tree.copy();
-            if (!copy.isWithdrawnBy(words)) continue;
+            if (!condition.test(copy)) continue;
             if (copy.origin() == TreeCopy.Origin.DOWNLOADED) trees.withdrawals().add(copy.tree(), tree.realRoot());
             trees.remove(tree);
             withdrawn.add(copy.toShare());

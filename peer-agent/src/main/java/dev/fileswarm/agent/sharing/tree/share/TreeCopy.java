@@ -148,6 +148,12 @@ public record TreeCopy(
         return artifact + ":v" + version;
     }
 
+    /** Whether this is a copy of the version, or of any version if the reference has no number. */
+    boolean isOf(Reference reference) {
+        if (reference.selector() instanceof Reference.Version wanted && wanted.number() != version) return false;
+        return artifact.equals(reference.owner() + "/" + reference.name());
+    }
+
     Share toShare() {
         ContentId content = ContentId.parse(body);
         return new Share(

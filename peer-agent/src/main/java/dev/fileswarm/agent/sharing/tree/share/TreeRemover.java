@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.artifact.PruneReport;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.PruneListener;
 import dev.fileswarm.agent.sharing.artifact.Removals;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.name.Reference;
@@ -12,6 +13,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -29,9 +33,9 @@ public final class TreeRemover {
 
     /** Removes a version or an artifact as {@link Removals#remove} does, and stops serving it. Returns its reference. */
     public String remove(Reference reference, boolean untag) throws AgentException, IOException {
-        String removed = removals.remove(reference, untag).toString();
-        trees.named().withdraw(List.of(removed));
-        return removed;
+        Reference removed = removals.remove(reference, untag);
+        trees.named().withdrawRemoved(removed);
+        return removed.toString();
     }
 
     /** Fails unless this machine owns the artifact. */
@@ -40,16 +44,20 @@ public final class TreeRemover {
     }
 
     /** Frees the old versions that are not needed. Synchronized, so that concurrent pushes do not remove a version twice. */
-    public synchronized PruneReport prune(Reference artifact, int keep) throws AgentException, IOException {
+    public synchronized PruneReport prune(Reference artifact, int keep, PruneListener listener)
+            throws AgentException, IOException, InterruptedException {
         boolean isOwn = removals.isOwn(artifact);
         List<OldVersion> old = isOwn
                 ? oldVersions(artifact, keep)
                 : removals.oldVersionsAmong(artifact, keep, this::wasPushedHere, uploads.get());
         List<OldVersion> unneeded =
                 old.stream().filter(version -> version.neededFor() == null).toList();
+        int done = 0;
         for (OldVersion version : unneeded.reversed()) {
-            if (isOwn) remove(Reference.parse(version.reference()), /* untag= */ false);
+            if (Thread.interrupted()) throw new InterruptedException("pruning " + artifact);
+            if (isOwn) removeUninterruptibly(Reference.parse(version.reference()));
             else pushedCopiesOf(version.reference()).forEach(trees::remove);
+            listener.progress(++done, unneeded.size());
         }
         return new PruneReport(
                 unneeded,
@@ -84,6 +92,20 @@ public final class TreeRemover {
         return freed;
     }
 
+    /** An interrupt during the request would leave a snapshot that no later pruning finds. */
+    private void removeUninterruptibly(Reference version) throws AgentException, IOException {
+        FutureTask<String> removal = new FutureTask<>(() -> remove(version, /* untag= */ false));
+        CompletableFuture.runAsync(removal, Thread::startVirtualThread).join();
+        if (removal.state() != Future.State.FAILED) return;
+        switch (removal.exceptionNow()) {
+            case AgentException e -> throw e;
+            case IOException e -> throw e;
+            case RuntimeException e -> throw e;
+            case Error e -> throw e;
+            case Throwable e -> throw new IllegalStateException(e);
+        }
+    }
+
     /** A restored tracker may have given the number of a snapshot to another tree. */
     private boolean wasPushedHere(SignedVersion version) {
         return pushedCopiesOf(ArtifactVersion.of(version).reference()).stream()
@@ -91,8 +113,9 @@ public final class TreeRemover {
     }
 
     private List<SharedTree> pushedCopiesOf(String reference) {
-        return trees.pushed().stream()
-                .filter(tree -> tree.copy().reference().equals(reference))
+        Reference version = Reference.parse(reference);
+        return trees.all().stream()
+                .filter(tree -> tree.copy().isOf(version) && tree.copy().origin() != TreeCopy.Origin.DOWNLOADED)
                 .toList();
     }
 }
