@@ -12,11 +12,11 @@ import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.work.WorkingCopies;
-import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -95,11 +96,14 @@ final class FolderTable {
         return fields;
     }
 
-    void print(Output output, List<Share> impaired) {
+    void print(Output output, List<ServedItem> items, List<Share> impaired) {
+        Map<Copy, Long> sizes = new HashMap<>();
+        items.forEach(item -> sizes.merge(new Copy(item.name(), item.path()), item.sizeBytes(), Math::max));
         Table table = new Table(output, "share", "NAME", "KIND", "SIZE", "READERS", "EDITED", "NEWER", "PATH")
                 .optional("SIZE", "KIND");
         List<String> changed = new ArrayList<>();
-        for (ServedFolder folder : folders) {
+        for (List<ServedFolder> row : rows()) {
+            ServedFolder folder = row.getLast();
             ServedTree current = currentCopy(folder);
             boolean isImpaired = impaired.stream()
                     .anyMatch(copy -> copy.name().equals(current.reference())
@@ -108,8 +112,8 @@ final class FolderTable {
             table.add(
                     Map.of(),
                     folder.name(),
-                    isImpaired ? "changed" : kind(folder),
-                    Sizes.of(ContentId.parse(current.body()).sizeBytes()),
+                    isImpaired ? "changed" : kind(row),
+                    Sizes.of(sizes.getOrDefault(new Copy(current.reference(), current.path()), 0L)),
                     readers(folder),
                     Objects.toString(folder.edited(), UNKNOWN),
                     newer(folder),
@@ -121,6 +125,26 @@ final class FolderTable {
                     + " are no longer served; push or get the folder again");
     }
 
+    /** By artifact and version. Folders that have only snapshots share a row, since a training job has a new one for each step. */
+    private Collection<List<ServedFolder>> rows() {
+        SequencedMap<List<String>, List<ServedFolder>> rows = new LinkedHashMap<>();
+        Comparator<ServedFolder> order = Comparator.comparing(ServedFolder::artifact)
+                .thenComparingLong(folder -> currentCopy(folder).version());
+        for (ServedFolder folder : folders.stream().sorted(order).toList()) {
+            List<String> key = folder.copies().stream().allMatch(FolderTable::isSnapshot)
+                    ? List.of(folder.artifact())
+                    : List.of(folder.artifact(), folder.path());
+            List<ServedFolder> row = rows.getOrDefault(key, new ArrayList<>());
+            row.add(folder);
+            rows.putLast(key, row);
+        }
+        return rows.values();
+    }
+
+    private static boolean isSnapshot(ServedTree copy) {
+        return copy.origin().equals(ServedItem.Kind.SNAPSHOT.label());
+    }
+
     /** Copies of the folder's former versions may still be served. */
     private static ServedTree currentCopy(ServedFolder folder) {
         return Collections.max(
@@ -129,13 +153,14 @@ final class FolderTable {
                         .thenComparingLong(ServedTree::version));
     }
 
-    private static String kind(ServedFolder folder) {
-        long snapshots = folder.copies().stream()
-                .filter(copy -> copy.origin().equals(ServedItem.Kind.SNAPSHOT.label()))
+    private static String kind(List<ServedFolder> row) {
+        long snapshots = row.stream()
+                .flatMap(folder -> folder.copies().stream())
+                .filter(FolderTable::isSnapshot)
                 .count();
         return snapshots > 1
                 ? Count.of(snapshots, "snapshot")
-                : currentCopy(folder).origin();
+                : currentCopy(row.getLast()).origin();
     }
 
     private static String readers(ServedFolder folder) {

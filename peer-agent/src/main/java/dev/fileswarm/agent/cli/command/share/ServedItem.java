@@ -10,7 +10,6 @@ import dev.fileswarm.agent.sharing.download.job.StoredDownloads;
 import dev.fileswarm.agent.sharing.offer.StoredShares;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
-import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,8 +49,8 @@ record ServedItem(Kind kind, String name, String content, long sizeBytes, String
                         store -> StoredShares.list(store, /* offered= */ false))) {
             items.add(of(Kind.DOWNLOADED, file));
         }
-        for (TreeCopy copy : StoredTrees.list(invocation.home().file(HomeFile.STORE))) {
-            if (copy.missingSinceMillis() == 0) items.add(of(copy));
+        for (StoredTrees.Sized sized : StoredTrees.listSized(invocation.home().file(HomeFile.STORE))) {
+            if (sized.copy().missingSinceMillis() == 0) items.add(of(sized.copy(), sized.sizeBytes()));
         }
         items.sort(Comparator.comparing(ServedItem::kind)
                 .thenComparing(ServedItem::name)
@@ -77,17 +76,12 @@ record ServedItem(Kind kind, String name, String content, long sizeBytes, String
         return new ServedItem(kind, file.name(), file.content(), file.size(), file.path());
     }
 
-    private static ServedItem of(TreeCopy copy) {
+    private static ServedItem of(TreeCopy copy, long sizeBytes) {
         Kind kind = switch (copy.origin()) {
             case PUSHED -> Kind.PUSHED;
             case SNAPSHOT -> Kind.SNAPSHOT;
             case DOWNLOADED -> Kind.DOWNLOADED;
         };
-        return new ServedItem(
-                kind,
-                copy.artifact() + ":v" + copy.version(),
-                copy.body(),
-                ContentId.parse(copy.body()).sizeBytes(),
-                copy.path());
+        return new ServedItem(kind, copy.artifact() + ":v" + copy.version(), copy.body(), sizeBytes, copy.path());
     }
 }

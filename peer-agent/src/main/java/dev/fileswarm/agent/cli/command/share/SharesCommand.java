@@ -62,7 +62,7 @@ public final class SharesCommand extends Command {
         if (table.size() > 0 || !showsFolders) table.print("nothing is shared");
         if (showsFolders) {
             if (table.size() > 0) output().line("");
-            folders.print(output(), impairedAmong(changed));
+            folders.print(output(), items, impairedAmong(changed));
         }
         if (output().isForPerson()) noteMissingFolders();
         boolean isServing = agent().isRunning();

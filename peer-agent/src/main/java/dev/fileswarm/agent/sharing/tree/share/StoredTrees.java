@@ -1,7 +1,11 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.ServedTree;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +25,29 @@ public final class StoredTrees {
     /** Returns every copy whose record can be read. */
     public static List<TreeCopy> list(Path storeFolder) throws IOException {
         return recorded(storeFolder).stream().flatMap(StoredTrees::load).toList();
+    }
+
+    /** A copy with its size, which for a download by path is that of the files at that path. */
+    public record Sized(TreeCopy copy, long sizeBytes) {}
+
+    /** Like {@link #list}, with sizes. */
+    public static List<Sized> listSized(Path storeFolder) throws IOException {
+        return recorded(storeFolder).stream()
+                .flatMap(folder -> load(folder).map(copy -> new Sized(copy, sizeOf(copy, folder))))
+                .toList();
+    }
+
+    private static long sizeOf(TreeCopy copy, CopyFolder folder) {
+        if (folder.metadata().hasRootPath()) {
+            try (TreeIndex view = folder.metadata().openIndex()) {
+                return PathFilter.of(copy.include(), copy.exclude())
+                        .within(view)
+                        .bytesOf(view);
+            } catch (IOException | UncheckedIOException e) {
+                log.debug("cannot read the index in {}: {}", folder.path(), e.toString());
+            }
+        }
+        return ContentId.parse(copy.body()).sizeBytes();
     }
 
     /** Returns the copies whose paths exist. Several parts of a version in one folder are one copy. */

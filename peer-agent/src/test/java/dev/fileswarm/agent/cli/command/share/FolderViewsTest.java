@@ -139,6 +139,47 @@ class FolderViewsTest {
     }
 
     @Test
+    void snapshots_of_many_folders_are_one_row_and_other_rows_are_in_the_order_of_their_versions() throws IOException {
+        for (int step = 9; step <= 10; step++) {
+            Path path = new TestTree().file("weights", "step " + step).writeFolder(folder.resolve("step-" + step));
+            succeed(anna, "push", path.toString(), "kept", "--snapshot");
+            succeed(anna, "push", path.toString(), "live");
+        }
+
+        assertThat(rows(anna))
+                .map(row -> row.substring(0, row.indexOf(' ')))
+                .containsExactly("anna/docs:v1", "anna/kept:v2", "anna/live:v1", "anna/live:v2");
+        assertThat(terminal(anna).onTerminal(200).run("shares").out()).contains("2 snapshots");
+        assertThat(anna.run("shares").out()).contains("anna/kept:v1", "anna/kept:v2");
+    }
+
+    @Test
+    void pruning_shows_its_progress_and_makes_one_request_for_each_version() throws IOException {
+        Path site = folder.resolve("site");
+        for (int step = 1; step <= 5; step++)
+            succeed(anna, "push", Files.writeString(site, "v" + step).toString(), "--snapshot");
+
+        assertThat(terminal(anna).run("rm", "site", "--keep", "3", "--yes").err())
+                .contains("removing old versions: 1 of 2");
+        assertThat(terminal(anna)
+                        .run("push", Files.writeString(site, "last").toString(), "--snapshot", "--keep", "2")
+                        .err())
+                .contains("removing old versions: 1 of 2");
+        assertThat(homes.tracker().requests())
+                .filteredOn(request -> request.matches("DELETE .*/site/versions/.*"))
+                .hasSize(4);
+        assertThat(anna.run("shares").out()).contains("site:v5", "site:v6").doesNotContain("site:v1", "site:v4");
+    }
+
+    @Test
+    void a_download_by_path_has_its_own_size() {
+        succeed(ben, "get", "anna/docs/plan", "-o", bens.toString());
+
+        assertThat(ben.run("shares", "--json").out()).contains("\"size\":4,");
+        assertThat(terminal(ben).onTerminal(200).run("shares").out()).contains(" 4 B ");
+    }
+
+    @Test
     void what_cannot_be_found_out_is_unknown() throws IOException {
         Path site = Files.writeString(folder.resolve("site"), "one");
         succeed(anna, "push", site.toString(), "--snapshot");
