@@ -266,7 +266,7 @@ final class SimulatedAgent {
         return switch (action) {
             case Action.Open _ -> open();
             case Action.Close _ -> done(this::unlock);
-            case Action.Sleep _ -> isObsolete || ticksOfAction >= SLEEP_TICKS ? new Event.Done() : null;
+            case Action.Sleep _, Action.Rest _ -> isObsolete || ticksOfAction >= SLEEP_TICKS ? new Event.Done() : null;
             case Action.Stage stage -> stage(stage.target(), isObsolete, fails);
             case Action.Prepare prepare
             when (attach == null || attach.roster().isComplete())

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Timers;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.InterruptedWrites;
 import dev.fileswarm.agent.content.store.SharedEntry;
@@ -172,12 +173,13 @@ public final class Agent implements AgentService, AutoCloseable {
                     opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
             people.watch(presence);
             sharing.connect(presence.announcer(), pool, offers);
-            Shares shares = opened.add(new Shares(sharedFiles, offers, standing, told));
+            WorkBudget work = new WorkBudget(System::nanoTime);
+            Shares shares = opened.add(new Shares(sharedFiles, offers, standing, work, told));
 
             Path store = settings.file(HomeFile.STORE);
             CacheBudget cacheBudget = new CacheBudget(settings.pushCacheBytes(), settings.reservedSpace());
-            SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, cacheBudget, told));
-            this.held = new HeldContent(catalogue, library, sharedFiles, shares, sharedTrees);
+            SharedTrees sharedTrees = opened.add(new SharedTrees(store, library, cacheBudget, work, told));
+            this.held = new HeldContent(catalogue, library, sharedFiles, shares, sharedTrees, work);
             new Transit(store, library).restore();
             held.restore();
             told.useNames(content -> sharedTrees.nameOf(content).orElseGet(() -> names.of(content)));
@@ -211,7 +213,7 @@ public final class Agent implements AgentService, AutoCloseable {
             this.jobs = services.jobs();
             this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
             serveLeft();
-            held.startChecks(this::recheckFiles, () -> recoverPushes(Instant.now()), writerCleanup(), opened);
+            held.startChecks(jobs::retryAfterDiskFailures, () -> recoverPushes(Instant.now()), writerCleanup(), opened);
             advertising.schedule(timers);
             this.listings = opened.add(new ListingSender(held.trees(), tracker, standing::isOnline, told::tell));
             listings.start();
@@ -274,6 +276,10 @@ public final class Agent implements AgentService, AutoCloseable {
         serveLeft();
     }
 
+    private Offering offering() {
+        return new Offering(held.shares(), duplicate);
+    }
+
     private int runningDownloads() {
         return jobs.countRunning() + services.streams().countRunning();
     }
@@ -326,21 +332,12 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public OfferReport offer(OfferRequest request, AgentListener told)
             throws AgentException, IOException, InterruptedException {
-        OfferReport report = DiskProblems.explaining(() -> held.shares().offer(request, told));
-        duplicate.awaitWarning().ifPresent(warning -> told.on(new AgentEvent.Note(warning)));
-        return report;
+        return offering().offer(request, told);
     }
 
     @Override
     public void seed(String folder, SeedListener told) throws AgentException, IOException, InterruptedException {
-        OfferReport report =
-                offer(new OfferRequest(List.of(folder), null, null, /* sha1= */ false, /* watch= */ true), told::on);
-        try {
-            told.started(report);
-            awaitStop();
-        } finally {
-            held.shares().unwatch(Path.of(folder));
-        }
+        offering().seed(folder, stopRequested, told);
     }
 
     @Override
@@ -467,6 +464,7 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     void recheckTrees() {
+        held.trees().checks().trackRoots();
         held.trees().checks().recheck(/* evenIfNotDue= */ true);
     }
 

@@ -93,7 +93,8 @@ record DownloadServices(
         PushRecovery recovery =
                 new PushRecovery(storage.trees(), network.tracker().artifacts());
         Watches watches = opened.add(new Watches(
-                new WatchParts(storage.trees(), publisher, remover, recovery, log), settings.file(HomeFile.STORE)));
+                new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log),
+                settings.file(HomeFile.STORE)));
         Trees trees = new Trees(
                 storage.trees(),
                 publisher,
@@ -116,7 +117,7 @@ record DownloadServices(
 
         Buckets buckets = opened.add(new Buckets(
                 settings.buckets(), settings.file(HomeFile.STORE), storage.library(), artifacts, settings.name()));
-        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder, network.announcer(), buckets);
+        TreeAccess access = new TreeAccess(jobs, indexes, held, seeder, network.announcer(), buckets, storage.work());
         Subscriptions subscriptions = opened.add(new Subscriptions(
                 settings.home(),
                 settings.subscriptions(),

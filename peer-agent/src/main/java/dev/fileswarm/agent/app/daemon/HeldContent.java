@@ -1,11 +1,13 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.base.time.Timers;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.offer.Shares;
+import dev.fileswarm.agent.sharing.tree.share.CopyChecks;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.WriterCleanup;
 import dev.fileswarm.agent.sharing.tree.watch.Watches;
@@ -20,9 +22,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** The library, and the owners of the holds that outlast a restart: files and trees. */
 @NullMarked
-record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shares shares, SharedTrees trees) {
-    /** How often files that no peer reads are checked for changes, and missing disks for their return. */
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(20);
+record HeldContent(
+        Catalogue catalogue, Library library, SharedFiles files, Shares shares, SharedTrees trees, WorkBudget work) {
 
     /** Long enough to sign in. */
     private static final Duration FIRST_RECOVERY = Duration.ofSeconds(2);
@@ -61,11 +62,18 @@ record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shar
      * Starts the periodic checks. Each has a platform thread of its own: a network folder that does not answer blocks it, and a
      * blocked virtual thread would take a processor from all others.
      */
-    void startChecks(Runnable checkFiles, Runnable recoverPushes, WriterCleanup cleanup, OpenParts opened) {
-        repeat(opened.add(Timers.start("recheck shared files")), checkFiles);
-        repeat(
-                opened.add(Timers.start("recheck shared trees")),
-                () -> trees.checks().recheck(/* evenIfNotDue= */ false));
+    void startChecks(Runnable retryDownloads, Runnable recoverPushes, WriterCleanup cleanup, OpenParts opened) {
+        WorkBudget.Job fileChecks = work.newJob();
+        repeat(opened.add(Timers.start("recheck shared files")), () -> {
+            fileChecks.runIfDue(WorkBudget.Kind.PATHS, CopyChecks.INTERVAL, files::recheck);
+            files.closeIdle();
+            retryDownloads.run();
+        });
+        WorkBudget.Job rootChecks = work.newJob();
+        repeat(opened.add(Timers.start("recheck shared trees")), () -> {
+            rootChecks.runIfDue(WorkBudget.Kind.PATHS, CopyChecks.INTERVAL, trees.checks()::trackRoots);
+            trees.checks().recheck(/* evenIfNotDue= */ false);
+        });
         Timers withTracker = opened.add(Timers.start("compare pushes with the tracker"));
         withTracker.after(FIRST_RECOVERY, recoverPushes);
         repeat(withTracker, () -> {
@@ -75,7 +83,7 @@ record HeldContent(Catalogue catalogue, Library library, SharedFiles files, Shar
     }
 
     private static void repeat(Timers timers, Runnable check) {
-        timers.after(CHECK_INTERVAL, () -> {
+        timers.after(CopyChecks.INTERVAL, () -> {
             try {
                 check.run();
             } finally {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.ChangeSignal;
 import dev.fileswarm.agent.base.time.Clock;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.subscription.folder.AbandonedFolders;
 import dev.fileswarm.agent.fleet.subscription.folder.FolderSweeper;
@@ -125,7 +126,12 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
                 holds,
                 notices,
                 () -> followers.all().forEach(FolderWorker::reconsider));
-        this.sweeps = new TrackerLoop("sweep abandoned folders", SWEEP_INTERVAL, new Semaphore(0), sweeper::sweep);
+        WorkBudget.Job sweeping = trees.work().newJob();
+        this.sweeps = new TrackerLoop(
+                "sweep abandoned folders",
+                SWEEP_INTERVAL,
+                new Semaphore(0),
+                () -> sweeping.runIfDue(WorkBudget.Kind.WAITING, SWEEP_INTERVAL, sweeper::sweep));
         this.supervisors = new Supervisors(home, followers, Clock.system());
         this.leases = new TrackerLoop(
                 "watch supervisors", LEASE_INTERVAL, new Semaphore(0), () -> dismiss(supervisors::hasExpired));

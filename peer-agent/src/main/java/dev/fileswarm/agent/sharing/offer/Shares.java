@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.offer;
 
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
@@ -49,13 +50,15 @@ public final class Shares implements AutoCloseable {
     private final SharedFiles sharedFiles;
     private final OfferSync offers;
     private final Standing standing;
+    private final WorkBudget work;
     private final AgentLog people;
     private final List<Map.Entry<Path, SharedFolder>> watched = new CopyOnWriteArrayList<>();
 
-    public Shares(SharedFiles sharedFiles, OfferSync offers, Standing standing, AgentLog people) {
+    public Shares(SharedFiles sharedFiles, OfferSync offers, Standing standing, WorkBudget work, AgentLog people) {
         this.sharedFiles = sharedFiles;
         this.offers = offers;
         this.standing = standing;
+        this.work = work;
         this.people = people;
     }
 
@@ -189,26 +192,27 @@ public final class Shares implements AutoCloseable {
     /** Offers what comes into the folder from now on, and withdraws what goes. */
     private void watch(Path folder) throws AgentException {
         try {
-            watched.add(Map.entry(folder, SharedFolder.open(sharedFiles, folder, QUIET, new SharedFolder.Listener() {
-                @Override
-                public void shared(SharedEntry entry) {
-                    offerQuietly(entry);
-                }
+            watched.add(Map.entry(
+                    folder, SharedFolder.open(sharedFiles, work, folder, QUIET, new SharedFolder.Listener() {
+                        @Override
+                        public void shared(SharedEntry entry) {
+                            offerQuietly(entry);
+                        }
 
-                @Override
-                public void cannotShare(Path file, IOException refusal) {
-                    people.say(file + " is not offered: " + why(refusal));
-                }
+                        @Override
+                        public void cannotShare(Path file, IOException refusal) {
+                            people.say(file + " is not offered: " + why(refusal));
+                        }
 
-                @Override
-                public void polling(String reason, Duration interval) {
-                    log.warn(
-                            "cannot watch {} ({}); scanning it every {} s instead. On Linux, raise fs.inotify.max_user_watches and max_user_instances",
-                            folder,
-                            reason,
-                            interval.toSeconds());
-                }
-            })));
+                        @Override
+                        public void polling(String reason, Duration interval) {
+                            log.warn(
+                                    "cannot watch {} ({}); scanning it every {} s instead. On Linux, raise fs.inotify.max_user_watches and max_user_instances",
+                                    folder,
+                                    reason,
+                                    interval.toSeconds());
+                        }
+                    })));
         } catch (IOException e) {
             throw ErrorCode.FOLDER_NOT_WATCHED.exception(
                     "cannot watch " + folder + ": " + e.getMessage(), "check that it exists and is readable");

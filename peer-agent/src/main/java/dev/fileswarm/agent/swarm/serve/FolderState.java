@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.serve;
 
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
  *
  * <p>A file is told of when two looks, {@code quietNanos} apart, found it the same, unless it still looks unfinished.
  */
-final class FolderState {
+final class FolderState implements AutoCloseable {
     // Finding a file's writers reads every descriptor of the host, so the pauses grow while it stays unfinished.
     private static final int AGE_PER_PAUSE = 4;
     private static final int MAX_QUIET_PERIODS = 120;
@@ -39,6 +40,13 @@ final class FolderState {
     private final Map<Path, Growing> growing = new HashMap<>();
     private long nextScanNanos;
 
+    private final WorkBudget.Job scans;
+    private final WorkBudget.Job examinations;
+    private WorkBudget.Kind scanKind = WorkBudget.Kind.WALKS;
+
+    /** The longest pause between examinations of an unfinished file. */
+    private long maxPauseNanos;
+
     private record Growing(FileStamp stamp, long sinceNanos, long dueNanos, boolean isUnfinished) {}
 
     /** What to tell. */
@@ -48,16 +56,26 @@ final class FolderState {
      * @param known is asked at each scan of everything; what is there and not among it is told of again
      * @param nowNanos when everything is due to be scanned for the first time
      */
-    FolderState(Path root, Supplier<Map<Path, FileStamp>> known, long quietNanos, long scanEveryNanos, long nowNanos) {
+    FolderState(
+            WorkBudget work,
+            Path root,
+            Supplier<Map<Path, FileStamp>> known,
+            long quietNanos,
+            long scanEveryNanos,
+            long nowNanos) {
+        this.scans = work.newJob();
+        this.examinations = work.newJob();
         this.root = root;
         this.known = known;
         this.quietNanos = quietNanos;
+        this.maxPauseNanos = MAX_QUIET_PERIODS * quietNanos;
         this.scanEveryNanos = scanEveryNanos;
         this.nextScanNanos = nowNanos;
     }
 
-    /** Changes the interval, from the next scan on. */
-    void scanEvery(long intervalNanos) {
+    /** Does without events, from the next scan on. */
+    void pollEvery(long intervalNanos) {
+        scanKind = WorkBudget.Kind.POLLING;
         scanEveryNanos = intervalNanos;
     }
 
@@ -76,9 +94,11 @@ final class FolderState {
         boolean isScanDue = nowNanos - nextScanNanos >= 0 || touched.contains(root);
         if (isScanDue) {
             nextScanNanos = nowNanos + scanEveryNanos;
+            scans.begin();
             told = new HashMap<>(known.get());
         }
         for (Path path : isScanDue ? Set.of(root) : touched) lookAt(path, nowNanos, gone);
+        if (isScanDue) nextScanNanos = nowNanos + scans.end(scanKind, scanEveryNanos);
         News news = new News(new ArrayList<>(), new ArrayList<>(), new HashMap<>());
         forget(gone, news);
         settle(nowNanos, news);
@@ -148,6 +168,7 @@ final class FolderState {
     private void settle(long nowNanos, News news) {
         // The unfinished files are examined whenever any is due, so that they share one search for writers.
         if (growing.values().stream().allMatch(file -> nowNanos - file.dueNanos < 0)) return;
+        examinations.begin();
         IncompleteFiles incomplete = new IncompleteFiles();
         for (Path file : List.copyOf(growing.keySet())) {
             Growing former = growing.get(file);
@@ -167,12 +188,19 @@ final class FolderState {
                 told.put(file, stamp);
                 news.settled().add(file);
             } else if (isQuiet) {
-                long pauseNanos = Math.clamp(
-                        (nowNanos - former.sinceNanos) / AGE_PER_PAUSE, quietNanos, MAX_QUIET_PERIODS * quietNanos);
+                long pauseNanos = Math.clamp((nowNanos - former.sinceNanos) / AGE_PER_PAUSE, quietNanos, maxPauseNanos);
                 growing.put(file, new Growing(stamp, former.sinceNanos, nowNanos + pauseNanos, true));
             } else {
                 growing.put(file, new Growing(stamp, nowNanos, nowNanos + quietNanos, false));
             }
         }
+        if (news.unfinished().isEmpty()) examinations.release();
+        else maxPauseNanos = examinations.end(WorkBudget.Kind.WAITING, MAX_QUIET_PERIODS * quietNanos);
+    }
+
+    @Override
+    public void close() {
+        scans.release();
+        examinations.release();
     }
 }

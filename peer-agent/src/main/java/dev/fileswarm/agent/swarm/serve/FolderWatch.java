@@ -2,6 +2,7 @@ package dev.fileswarm.agent.swarm.serve;
 
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -51,15 +52,26 @@ public final class FolderWatch implements AutoCloseable {
     private final Thread looker;
 
     private FolderWatch(
-            Path folder, Supplier<Map<Path, FileStamp>> known, Duration quiet, Duration lookAgain, Listener listener) {
+            WorkBudget work,
+            Path folder,
+            Supplier<Map<Path, FileStamp>> known,
+            Duration quiet,
+            Duration lookAgain,
+            Listener listener) {
         this.touched = new TouchedPaths(folder);
-        this.state = new FolderState(folder, known, quiet.toNanos(), lookAgain.toNanos(), System.nanoTime());
+        this.state = new FolderState(work, folder, known, quiet.toNanos(), lookAgain.toNanos(), System.nanoTime());
         this.listener = listener;
         this.pollInterval = quiet.multipliedBy(POLL_QUIET_PERIODS);
         this.events =
                 FolderEvents.start(folder, path -> FolderScan.isHidden(folder, path), touched::add, this::eventsFailed);
-        this.looker =
-                Thread.ofPlatform().daemon().name("folder-watch " + folder).unstarted(() -> Supervisor.run(this::run));
+        this.looker = Thread.ofPlatform()
+                .daemon()
+                .name("folder-watch " + folder)
+                .unstarted(() -> {
+                    try (state) {
+                        Supervisor.run(this::run);
+                    }
+                });
     }
 
     /**
@@ -72,12 +84,17 @@ public final class FolderWatch implements AutoCloseable {
      * @param lookAgain how often everything is looked at
      */
     public static FolderWatch start(
-            Path folder, Supplier<Map<Path, FileStamp>> known, Duration quiet, Duration lookAgain, Listener listener)
+            WorkBudget work,
+            Path folder,
+            Supplier<Map<Path, FileStamp>> known,
+            Duration quiet,
+            Duration lookAgain,
+            Listener listener)
             throws IOException {
         if (!Files.isDirectory(folder)) {
             throw new FileSystemException(folder + " is not a folder");
         }
-        FolderWatch watch = new FolderWatch(folder.toRealPath(), known, quiet, lookAgain, listener);
+        FolderWatch watch = new FolderWatch(work, folder.toRealPath(), known, quiet, lookAgain, listener);
         watch.looker.start();
         return watch;
     }
@@ -90,7 +107,7 @@ public final class FolderWatch implements AutoCloseable {
         Throwable cause = eventFailure.get();
         if (cause == null || isPolling) return;
         isPolling = true;
-        state.scanEvery(pollInterval.toNanos());
+        state.pollEvery(pollInterval.toNanos());
         listener.polling(cause instanceof FileSystemException e ? e.getReason() : cause.getMessage(), pollInterval);
     }
 

@@ -312,6 +312,11 @@ public final class SharedFiles implements AutoCloseable {
             }
         }
         away.look(this::serveAgain, this::forget);
+        closeIdle();
+    }
+
+    /** Closes the files that uploads have left open. */
+    public void closeIdle() {
         try {
             openFiles.close(); // an open file keeps its disk from being unmounted
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.serve;
 
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
@@ -35,18 +36,24 @@ public final class SharedFolder implements AutoCloseable {
     }
 
     /** @param quiet for how long a file must not change before it is shared */
-    public static SharedFolder open(SharedFiles sharedFiles, Path folder, Duration quiet, Listener listener)
+    public static SharedFolder open(
+            SharedFiles sharedFiles, WorkBudget work, Path folder, Duration quiet, Listener listener)
             throws IOException {
-        return open(sharedFiles, folder, quiet, LOOK_AGAIN, listener);
+        return open(sharedFiles, work, folder, quiet, LOOK_AGAIN, listener);
     }
 
     /** @param lookAgain how often all that is there is compared with the library */
     static SharedFolder open(
-            SharedFiles sharedFiles, Path folder, Duration quiet, Duration lookAgain, Listener listener)
+            SharedFiles sharedFiles,
+            WorkBudget work,
+            Path folder,
+            Duration quiet,
+            Duration lookAgain,
+            Listener listener)
             throws IOException {
         Path root = folder.toRealPath();
         Follower follower = new Follower(sharedFiles, root, listener);
-        return new SharedFolder(FolderWatch.start(root, follower::known, quiet, lookAgain, follower));
+        return new SharedFolder(FolderWatch.start(work, root, follower::known, quiet, lookAgain, follower));
     }
 
     /** For the watch's thread alone. */

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.swarm.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.PausedWriter;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.swarm.serve.FolderState.News;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +31,7 @@ class FolderStateTest {
 
     @BeforeEach
     void begin() {
-        state = new FolderState(folder, () -> known, 10, 1_000, 0);
+        state = new FolderState(new WorkBudget(() -> 0), folder, () -> known, 10, 1_000, 0);
     }
 
     @Test
@@ -41,6 +43,21 @@ class FolderStateTest {
         assertThat(look(10).settled()).containsExactly(file);
         assertThat(look(30, file).settled()).isEmpty();
         assertThat(state.nanosToNext(30)).isEqualTo(970);
+    }
+
+    @Test
+    void costly_scans_and_examinations_keep_to_the_budget() throws Exception {
+        AtomicLong clock = new AtomicLong();
+        state = new FolderState(new WorkBudget(() -> clock.addAndGet(100)), folder, () -> known, 10, 1_000, 0);
+        Files.createFile(folder.resolve("f.part"));
+
+        int looks = 0;
+        for (long now = 0; now < 2_000_000; now += state.nanosToNext(now)) {
+            look(now);
+            if (now >= 1_000_000) looks++;
+        }
+
+        assertThat(looks).as("10 scans and 50 examinations").isEqualTo(60);
     }
 
     @Test

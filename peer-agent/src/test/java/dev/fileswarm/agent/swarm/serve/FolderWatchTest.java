@@ -2,6 +2,7 @@ package dev.fileswarm.agent.swarm.serve;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.time.WorkBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +27,8 @@ class FolderWatchTest {
             public void deleted(Path file) {}
         };
 
-        try (FolderWatch _ =
-                FolderWatch.start(folder, Map::of, Duration.ofMillis(10), Duration.ofMillis(100), listener)) {
+        try (FolderWatch _ = FolderWatch.start(
+                new WorkBudget(() -> 0), folder, Map::of, Duration.ofMillis(10), Duration.ofMillis(100), listener)) {
             await().until(() -> calls.get() > 1);
         }
     }

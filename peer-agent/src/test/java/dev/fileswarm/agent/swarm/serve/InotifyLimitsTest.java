@@ -3,6 +3,7 @@ package dev.fileswarm.agent.swarm.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.agent.base.time.WorkBudget;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,12 @@ class InotifyLimitsTest {
                 }
             };
             try (FolderWatch _ = FolderWatch.start(
-                    Files.createDirectory(folder), Map::of, Duration.ofMillis(20), Duration.ofHours(1), listener)) {
+                    new WorkBudget(() -> 0),
+                    Files.createDirectory(folder),
+                    Map::of,
+                    Duration.ofMillis(20),
+                    Duration.ofHours(1),
+                    listener)) {
                 Path subfolder = Files.createDirectory(folder.resolve("sub"));
                 String first = heard.poll(10, TimeUnit.SECONDS);
                 Files.createFile(subfolder.resolve("file"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.SharedEntry;
@@ -54,13 +55,13 @@ class SharedFolderTest {
     }
 
     private SharedFolder share() throws IOException {
-        return SharedFolder.open(sharedFiles, folder, QUIET, (file, why) -> {
+        return SharedFolder.open(sharedFiles, new WorkBudget(() -> 0), folder, QUIET, (file, why) -> {
             throw new AssertionError(file.toString(), why);
         });
     }
 
     private SharedFolder shareAndLookAgain() throws IOException {
-        return SharedFolder.open(sharedFiles, folder, QUIET, LOOK_AGAIN, (file, why) -> {
+        return SharedFolder.open(sharedFiles, new WorkBudget(() -> 0), folder, QUIET, LOOK_AGAIN, (file, why) -> {
             throw new AssertionError(file.toString(), why);
         });
     }
@@ -210,10 +211,11 @@ class SharedFolderTest {
             Path filler = full.resolve("filler");
             SmallDisk.fill(filler);
             List<String> refused = new CopyOnWriteArrayList<>();
-            try (SharedFolder shared = SharedFolder.open(sharedFiles, folder, QUIET, LOOK_AGAIN, (file, why) -> {
-                assertThat(why).hasMessageContaining("no space left");
-                refused.add(file.getFileName().toString());
-            })) {
+            try (SharedFolder shared =
+                    SharedFolder.open(sharedFiles, new WorkBudget(() -> 0), folder, QUIET, LOOK_AGAIN, (file, why) -> {
+                        assertThat(why).hasMessageContaining("no space left");
+                        refused.add(file.getFileName().toString());
+                    })) {
                 await().until(() -> refused.contains("file7") && refused.contains("file19"));
                 Files.delete(filler);
                 for (int i = 0; i < 20; i++) heard.await("offered file" + i + " ");
@@ -237,7 +239,8 @@ class SharedFolderTest {
             @Override
             public void deleted(Path file) {}
         };
-        try (FolderWatch watch = FolderWatch.start(folder, Map::of, QUIET, Duration.ofMinutes(5), failing)) {
+        try (FolderWatch watch =
+                FolderWatch.start(new WorkBudget(() -> 0), folder, Map::of, QUIET, Duration.ofMinutes(5), failing)) {
             await().until(() -> settled.size() == 5);
             assertThat(watch).isNotNull();
         }
@@ -246,7 +249,8 @@ class SharedFolderTest {
     @Test
     void what_is_no_folder_is_refused() throws Exception {
         Path file = content.writeTo(folder.resolve("film.mkv"));
-        assertThatThrownBy(() -> SharedFolder.open(sharedFiles, file, QUIET, (path, why) -> {}))
+        assertThatThrownBy(
+                        () -> SharedFolder.open(sharedFiles, new WorkBudget(() -> 0), file, QUIET, (path, why) -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not a folder");
     }

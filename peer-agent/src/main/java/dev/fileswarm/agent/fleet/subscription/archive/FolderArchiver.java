@@ -39,7 +39,12 @@ final class FolderArchiver extends Archiver {
         try (SubscribedFolder folder = open()) {
             folder.link(null); // the folder may have been a subscriber's
             Optional<ArchivePlan> plan = plan(tags, completeVersions(folder.state()));
-            return plan.isPresent() && converge(plan.get(), folder) ? CHECK_INTERVAL : RETRY_INTERVAL;
+            if (plan.isEmpty() || !converge(plan.get(), folder)) return RETRY_INTERVAL;
+            return pauseAfterCheck(
+                    plan.get().available().stream()
+                            .mapToLong(ArtifactVersion::files)
+                            .sum(),
+                    CHECK_INTERVAL);
         }
     }
 

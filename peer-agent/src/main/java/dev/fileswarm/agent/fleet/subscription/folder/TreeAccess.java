@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.sharing.bucket.Buckets;
 import dev.fileswarm.agent.sharing.download.job.JobManager;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
@@ -14,4 +15,5 @@ public record TreeAccess(
         HeldTrees held,
         TreeSeeder seeder,
         Announcer announcer,
-        Buckets buckets) {}
+        Buckets buckets,
+        WorkBudget work) {}

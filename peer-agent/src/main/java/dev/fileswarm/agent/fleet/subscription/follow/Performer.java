@@ -28,6 +28,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +43,7 @@ import org.slf4j.LoggerFactory;
 final class Performer implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Performer.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
 
     /** The folder while it is locked. */
     private record Pass(SubscribedFolder folder, KeptVersions versions) {}
@@ -107,6 +109,7 @@ final class Performer implements AutoCloseable {
             }
             case Action.Close _ -> closeFolder();
             case Action.Sleep sleep -> activity.sleep(sleep.time());
+            case Action.Rest rest -> activity.sleep(worker.pauseAfterCheck(rest.files(), CHECK_INTERVAL));
             case Action.Prepare prepare -> prepare(prepare.version(), prepare.awaitsReport());
             case Action.Save save -> save(save.record(), save.isRequired());
             case Action.Link link -> link(link.version());

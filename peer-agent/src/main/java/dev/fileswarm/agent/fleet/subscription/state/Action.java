@@ -19,6 +19,9 @@ public sealed interface Action {
 
     record Sleep(Duration time) implements Action {}
 
+    /** Sleeps until the next check of so many files is due. */
+    record Rest(long files) implements Action {}
+
     /** Makes a version whole on disk, and spares the wanted ones if it needs room. Yields {@link Event.Examined}. */
     record Stage(Target target, Set<Long> wanted) implements Action {}
 

@@ -44,11 +44,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubscriberMachine {
 
-    private static final Duration MIN_CHECK_INTERVAL = Duration.ofSeconds(15);
-
-    /** A check takes a few microseconds a file, so this keeps it near 1 % of the time. */
-    private static final Duration CHECK_INTERVAL_PER_FILE = Duration.ofMillis(1);
-
     /** Neither a released lock nor a mounted disk is announced. */
     public static final Duration FOLDER_POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -601,9 +596,10 @@ public final class SubscriberMachine {
 
     private void rest() {
         Goal goal = state.goal();
-        Duration forFiles = CHECK_INTERVAL_PER_FILE.multipliedBy(
-                goal == null ? 0 : goal.version().files());
-        rest(Collections.max(List.of(MIN_CHECK_INTERVAL, forFiles)));
+        enter(
+                new Step.Idle(),
+                new Action.Close(),
+                new Action.Rest(goal == null ? 0 : goal.version().files()));
     }
 
     private void rest(Duration time) {

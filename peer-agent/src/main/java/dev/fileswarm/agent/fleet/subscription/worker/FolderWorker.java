@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription.worker;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.Supervisor;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.fleet.subscription.folder.Activity;
 import dev.fileswarm.agent.fleet.subscription.folder.ContentCheck;
 import dev.fileswarm.agent.fleet.subscription.folder.Inventory;
@@ -40,6 +41,10 @@ public abstract class FolderWorker {
     private static final Logger log = LoggerFactory.getLogger(FolderWorker.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
+    // Estimates, since the duration of a pass includes its downloads and hooks.
+    private static final long CHECK_NANOS_PER_FILE = 4_000;
+    private static final long MIN_CHECK_NANOS = 1_000_000;
+
     /**
      * What all workers share.
      *
@@ -66,6 +71,7 @@ public abstract class FolderWorker {
 
     private final ContentCheck contents;
     private final Inventory inventory;
+    private final WorkBudget.Job checks;
     private volatile @Nullable Thread thread;
     private volatile boolean hasSetPatterns;
     private volatile List<Leftover> leftovers = List.of();
@@ -78,13 +84,26 @@ public abstract class FolderWorker {
                 ? context.trees().buckets().transit().folderOf(reference)
                 : subscription.folderOf(name);
         this.context = context;
+        this.checks = context.trees().work().newJob();
 
         this.contents = new ContentCheck(activity);
         this.inventory = new Inventory(subscription, context.trees(), context.artifacts(), contents);
     }
 
     public void start() {
-        thread = Supervisor.start("follow " + reference, this::run);
+        thread = Supervisor.start("follow " + reference, () -> {
+            try {
+                run();
+            } finally {
+                checks.release();
+            }
+        });
+    }
+
+    /** Returns the interval, or a longer time if the agent has too many files to check. */
+    public Duration pauseAfterCheck(long files, Duration interval) {
+        long costNanos = Math.max(MIN_CHECK_NANOS, files * CHECK_NANOS_PER_FILE);
+        return Duration.ofNanos(checks.pauseAfter(WorkBudget.Kind.SUBSCRIPTIONS, costNanos, interval.toNanos()));
     }
 
     /** Works until {@link Activity#stop}. */

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.swarm.library.FileCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /** Notices that the files of served copies have changed or gone, and tells their publisher. Thread-safe. */
 public record CopyChecks(SharedTrees trees, AgentLog notices) {
+    /** How often files that no peer reads are checked for changes, and missing disks for their return, as far as the budget allows. */
+    public static final Duration INTERVAL = Duration.ofSeconds(20);
+
     private static final Logger log = LoggerFactory.getLogger(CopyChecks.class);
 
     /**
@@ -23,11 +27,10 @@ public record CopyChecks(SharedTrees trees, AgentLog notices) {
      * @param evenIfNotDue whether to check the files of a large tree too, which is otherwise done rarely
      */
     public void recheck(boolean evenIfNotDue) {
-        trees.workingCopies().prune();
-        long copyCount = trees.all().stream().filter(tree -> !tree.isRetired()).count();
+
         for (SharedTree tree : trees.all()) {
             try {
-                if (trackPresence(tree)) tree.maintain(evenIfNotDue, copyCount);
+                if (tree.copy().missingSinceMillis() == 0) tree.maintain(evenIfNotDue);
             } catch (IOException | UncheckedIOException e) {
                 log.warn("cannot check {}: {}", tree.copy().reference(), e.toString());
             } catch (InterruptedException e) {
@@ -37,13 +40,24 @@ public record CopyChecks(SharedTrees trees, AgentLog notices) {
         }
     }
 
-    /** Records that the root of a copy has gone or come back. Returns whether it is there as before. */
-    private boolean trackPresence(SharedTree tree) throws IOException {
+    /** Records which roots have gone or come back. Call it periodically from the thread that calls {@link #recheck}. */
+    public void trackRoots() {
+        trees.workingCopies().prune();
+        for (SharedTree tree : trees.all()) {
+            try {
+                trackPresence(tree);
+            } catch (IOException | UncheckedIOException e) {
+                log.warn("cannot record where {} is: {}", tree.copy().reference(), e.toString());
+            }
+        }
+    }
+
+    private void trackPresence(SharedTree tree) throws IOException {
         TreeCopy copy = tree.copy();
         boolean isPresent = Files.exists(tree.root());
         long nowMillis = System.currentTimeMillis();
         if (copy.missingSinceMillis() == 0) {
-            if (isPresent) return true;
+            if (isPresent) return;
             trees.replace(tree, copy.missingSince(nowMillis));
             tellPublisher(copy, "is gone from the disk (shared again if it comes back)", /* partly= */ false);
         } else if (isPresent) {
@@ -51,7 +65,6 @@ public record CopyChecks(SharedTrees trees, AgentLog notices) {
         } else if (nowMillis - copy.missingSinceMillis() > FileCheck.KEEP_MISSING.toMillis()) {
             trees.remove(tree);
         }
-        return false;
     }
 
     /** Receivers may edit and delete their copies freely, so only the publisher is told. A watch reports by itself. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.PathFilter;
@@ -80,9 +81,10 @@ final class SharedTree implements ContentSource {
 
     // Used by the thread that calls check().
     private final Map<Integer, FileIdentity> rejected = new HashMap<>();
-    private final CheckSchedule schedule = new CheckSchedule(System.nanoTime());
+    private final WorkBudget.Job checks;
+    private boolean wasImpaired;
 
-    SharedTree(TreeCopy copy, CopyFolder folder, CacheBudget budget, Listener listener) {
+    SharedTree(TreeCopy copy, CopyFolder folder, CacheBudget budget, WorkBudget work, Listener listener) {
         this.copy = copy;
         this.body = ContentId.parse(copy.body());
         this.folder = folder;
@@ -98,6 +100,7 @@ final class SharedTree implements ContentSource {
         this.patch = folder.patch().map(MetadataSource::new);
         this.handle = new CopyHandle(copy, root, folder);
         this.cache = new CopyCache(folder.cache(), budget);
+        this.checks = work.newJob();
         this.listener = listener;
         this.corrupt = ChunkSet.none(body.layout().chunkCount());
         this.held = copy.missingSinceMillis() == 0 ? copy.chunks() : corrupt.copy();
@@ -276,7 +279,7 @@ final class SharedTree implements ContentSource {
 
     /** A push or a download has just checked every file. Call this before the tree is served. */
     void postponeFirstCheck() {
-        schedule.postpone(
+        checks.postpone(
                 FIRST_PAUSE_NANOS_PER_INDEX_BYTE * metadata.getFirst().content().sizeBytes());
     }
 
@@ -325,16 +328,19 @@ final class SharedTree implements ContentSource {
     }
 
     /** Fills the cache and checks the files if that is due, and closes the metadata if no peer has read since the last call. */
-    void maintain(boolean evenIfNotDue, long copyCount) throws IOException, InterruptedException {
-        long startNanos = System.nanoTime();
+    void maintain(boolean evenIfNotDue) throws IOException, InterruptedException {
         try {
             boolean isDue =
-                    schedule.isDue(startNanos, copyCount, changedFile == null) && (isCheckWanted || !isRetired());
+                    (checks.isDue() || (changedFile != null && !wasImpaired)) && (isCheckWanted || !isRetired());
             if (!isDue && !evenIfNotDue) return;
+            if (!Files.exists(root)) return; // CopyChecks reports that, and no single file
             isCheckWanted = false;
+            checks.begin();
             fillCache();
             check();
-            schedule.checked(startNanos, System.nanoTime());
+            wasImpaired = changedFile != null;
+            checks.end(wasImpaired ? WorkBudget.Kind.WAITING : WorkBudget.Kind.COPIES, CopyChecks.INTERVAL.toNanos());
+            if (isRetired() || cache.isClosed()) checks.release();
         } finally {
             if (!wasRead) handle.closeIfIdle();
             wasRead = false;
@@ -381,5 +387,6 @@ final class SharedTree implements ContentSource {
     void close() {
         cache.close();
         handle.close();
+        checks.release();
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
@@ -29,6 +30,7 @@ public final class SharedTrees implements AutoCloseable {
 
     private final Library library;
     private final CacheBudget cacheBudget;
+    private final WorkBudget work;
     private final AgentLog notices;
 
     /** The copies of all scopes, in the order in which they were added. */
@@ -39,10 +41,11 @@ public final class SharedTrees implements AutoCloseable {
     private final CopyRecorder recorder;
     private volatile Runnable pushListener = () -> {};
 
-    public SharedTrees(Path storeFolder, Library library, CacheBudget cacheBudget, AgentLog notices) {
+    public SharedTrees(Path storeFolder, Library library, CacheBudget cacheBudget, WorkBudget work, AgentLog notices) {
         this.storeFolder = storeFolder;
         this.library = library;
         this.cacheBudget = cacheBudget;
+        this.work = work;
         this.notices = notices;
         this.workingCopies = new WorkingCopies(storeFolder, this::followMove);
         this.recorder = new CopyRecorder(workingCopies);
@@ -193,7 +196,7 @@ public final class SharedTrees implements AutoCloseable {
                     .filter(other -> copy.replaces(other.copy()) || moved.contains(other))
                     .toList();
             copyFolder.save(copy);
-            SharedTree tree = new SharedTree(copy, copyFolder, cacheBudget, this::heldChanged);
+            SharedTree tree = new SharedTree(copy, copyFolder, cacheBudget, work, this::heldChanged);
             tree.postponeFirstCheck();
             obsolete.forEach(tree::inheritCache);
             RetiredCopies retired = RetiredCopies.of(tree, served);
@@ -314,7 +317,7 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     private void serve(TreeCopy copy, CopyFolder copyFolder) {
-        serve(new SharedTree(copy, copyFolder, cacheBudget, this::heldChanged));
+        serve(new SharedTree(copy, copyFolder, cacheBudget, work, this::heldChanged));
     }
 
     private void serve(SharedTree tree) {

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.tree.watch;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.people.AgentLog;
@@ -12,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ObjLongConsumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,9 @@ final class WatchLoop {
     private static final Logger log = LoggerFactory.getLogger(WatchLoop.class);
 
     private final WatchedFolder folder;
+    private final WatchTiming timing;
+    private final WorkBudget.Job probes;
+    private final WorkBudget.Job walks;
     private final AgentLog inbox;
     private final WatchNotices notices;
     private final ChangeEvents events = new ChangeEvents(this::touched, () -> request(WatchMachine.Step.WALK));
@@ -37,7 +41,10 @@ final class WatchLoop {
     /** Whether events have come without a gap since the last walk. */
     private volatile boolean isWalked;
 
-    WatchLoop(WatchedFolder folder, WatchTiming timing, boolean isRestored, AgentLog inbox) {
+    WatchLoop(WatchedFolder folder, WatchTiming timing, boolean isRestored, WorkBudget work, AgentLog inbox) {
+        this.timing = timing;
+        this.probes = work.newJob();
+        this.walks = work.newJob();
         this.folder = folder;
         this.inbox = inbox;
         this.notices = new WatchNotices(timing);
@@ -48,6 +55,9 @@ final class WatchLoop {
                 .unstarted(() -> {
                     try (events) {
                         Supervisor.run(this::run);
+                    } finally {
+                        probes.release();
+                        walks.release();
                     }
                 });
     }
@@ -93,10 +103,13 @@ final class WatchLoop {
             follow();
             switch (awaitStep()) {
                 case PUSH -> push();
-                case PROBE -> repeat(this::probe, (machine, costNanos) -> machine.probed(costNanos, now()));
-                case WALK ->
-                    repeat(this::walk, (machine, costNanos) -> machine.walked(events.areComplete(), costNanos, now()));
-                case TIDY -> repeat(this::tidy, (machine, _) -> machine.tidied(now()));
+                case PROBE ->
+                    repeat(
+                            WatchMachine.Step.PROBE,
+                            this::probe,
+                            () -> probes.end(WorkBudget.Kind.WAITING, timing.settleNanos()));
+                case WALK -> repeat(WatchMachine.Step.WALK, this::walk, this::pauseAfterWalk);
+                case TIDY -> repeat(WatchMachine.Step.TIDY, this::tidy, timing::routineNanos);
             }
             WatchStatus status = status();
             if (notices.isDue(folder.cause(), status.state() == WatchStatus.State.HELD, now()))
@@ -114,15 +127,21 @@ final class WatchLoop {
     }
 
     /** Runs a periodic step, and schedules it again even if it fails. */
-    private void repeat(Supervisor.Loop step, ObjLongConsumer<WatchMachine> reschedule) throws InterruptedException {
-        long begunNanos = now();
+    private void repeat(WatchMachine.Step step, Supervisor.Loop work, LongSupplier pauseNanos)
+            throws InterruptedException {
         try {
-            step.run();
+            work.run();
         } finally {
             synchronized (this) {
-                reschedule.accept(machine, now() - begunNanos);
+                machine.request(step, now() + pauseNanos.getAsLong());
             }
         }
+    }
+
+    private long pauseAfterWalk() {
+        return events.areComplete()
+                ? walks.end(WorkBudget.Kind.WALKS, timing.routineNanos())
+                : walks.end(WorkBudget.Kind.POLLING, timing.settleNanos());
     }
 
     private void push() throws InterruptedException {
@@ -142,10 +161,12 @@ final class WatchLoop {
     }
 
     private void probe() {
+        probes.begin();
         folder.probe(this::changed);
     }
 
     private void walk() throws InterruptedException {
+        walks.begin();
         if (folder.walk()) {
             if (status().state() == WatchStatus.State.CURRENT && events.areComplete()) events.renew(); // one was missed
             changed();

@@ -15,11 +15,6 @@ final class WatchMachine {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    // A periodic step pauses for at least so many times its own duration.
-    private static final int PROBE_PAUSE_FACTOR = 200;
-    private static final int WALK_PAUSE_FACTOR = 1_000;
-    private static final int POLLING_PAUSE_FACTOR = 30;
-
     enum Step {
         PUSH,
         /** Looks at the folder's root, and at the unfinished files. */
@@ -127,22 +122,5 @@ final class WatchMachine {
     private void retry(long now, long maxNanos) {
         Backoff backoff = new Backoff(Duration.ofNanos(timing.settleNanos()), Duration.ofNanos(maxNanos));
         request(Step.PUSH, now + backoff.ceiling(failures++).toNanos());
-    }
-
-    void probed(long costNanos, long now) {
-        request(
-                Step.PROBE,
-                now + Math.clamp(PROBE_PAUSE_FACTOR * costNanos, timing.settleNanos(), timing.routineNanos()));
-    }
-
-    void walked(boolean hasEvents, long costNanos, long now) {
-        long pause = hasEvents
-                ? Math.max(timing.routineNanos(), WALK_PAUSE_FACTOR * costNanos)
-                : Math.max(timing.settleNanos(), POLLING_PAUSE_FACTOR * costNanos);
-        request(Step.WALK, now + pause);
-    }
-
-    void tidied(long now) {
-        request(Step.TIDY, now + timing.routineNanos());
     }
 }

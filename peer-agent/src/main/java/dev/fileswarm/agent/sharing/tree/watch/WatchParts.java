@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.watch;
 
+import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.tree.share.PushRecovery;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
@@ -8,4 +9,9 @@ import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
 
 /** What every watch of an agent uses. */
 public record WatchParts(
-        SharedTrees trees, TreePublisher publisher, TreeRemover remover, PushRecovery recovery, AgentLog notices) {}
+        SharedTrees trees,
+        TreePublisher publisher,
+        TreeRemover remover,
+        PushRecovery recovery,
+        WorkBudget work,
+        AgentLog notices) {}

@@ -184,7 +184,11 @@ public final class Watches implements AutoCloseable {
 
     private synchronized void install(WatchRecord record, Map<String, String> unfinished, boolean isRestored) {
         WatchLoop loop = new WatchLoop(
-                new WatchedFolder(parts, store, timing, record, unfinished), timing, isRestored, parts.notices());
+                new WatchedFolder(parts, store, timing, record, unfinished),
+                timing,
+                isRestored,
+                parts.work(),
+                parts.notices());
         loops.put(record.settings().target(), loop);
         if (isRunning && !isClosed) loop.start();
     }

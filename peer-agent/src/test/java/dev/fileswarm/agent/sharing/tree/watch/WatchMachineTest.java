@@ -61,14 +61,6 @@ class WatchMachineTest {
         assertThat(pushTimes(10_000, at -> at == 0, Outcome.PUSHED)).containsExactly(2_500L);
     }
 
-    @Test
-    void walks_of_a_large_folder_take_a_thousandth_of_the_time() {
-        pushTimes(3_000, _ -> false, Outcome.PUSHED);
-        machine.walked(true, 400 * MILLI, 0);
-
-        assertThat(machine.nanosToNext(0)).isEqualTo(400_000 * MILLI);
-    }
-
     /** Steps through the time in tenths of a second. All times are in milliseconds. */
     private List<Long> pushTimes(long end, LongPredicate isChanged, Outcome outcome) {
         List<Long> times = new ArrayList<>();

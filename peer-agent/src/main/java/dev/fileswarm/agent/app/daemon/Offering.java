@@ -1,0 +1,39 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.SeedListener;
+import dev.fileswarm.agent.service.offer.OfferReport;
+import dev.fileswarm.agent.service.offer.OfferRequest;
+import dev.fileswarm.agent.sharing.offer.Shares;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.NullMarked;
+
+/** Performs {@code offer} and {@code seed} for a command. Thread-safe. */
+@NullMarked
+record Offering(Shares shares, DuplicateIdentity duplicate) {
+    OfferReport offer(OfferRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        OfferReport report = DiskProblems.explaining(() -> shares.offer(request, listener));
+        duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
+        return report;
+    }
+
+    /** Watches the folder until the agent stops or the caller is interrupted. */
+    void seed(String folder, CountDownLatch stop, SeedListener listener)
+            throws AgentException, IOException, InterruptedException {
+        OfferReport report = offer(
+                new OfferRequest(List.of(folder), null, null, /* sha1= */ false, /* watch= */ true), listener::on);
+        try {
+            listener.started(report);
+            stop.await();
+        } finally {
+            shares.unwatch(Path.of(folder));
+        }
+    }
+}
