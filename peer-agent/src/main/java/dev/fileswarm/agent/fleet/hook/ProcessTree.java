@@ -74,14 +74,13 @@ public final class ProcessTree {
     }
 
     /** Chooses all before it signals any, so that a command which a shell's trap starts is left to finish. */
-    private void signalTop() {
+    private void signalTop() throws InterruptedException {
         List<ProcessHandle> chosen = findMembers().stream()
                 .filter(process -> process.parent().filter(members::contains).isEmpty())
                 .flatMap(this::downToFirstPrograms)
                 .toList();
-        for (ProcessHandle process : chosen) {
-            if (signalled.add(process)) process.destroy();
-        }
+        signalled.addAll(chosen);
+        Sigterm.sendTo(chosen);
     }
 
     private Stream<ProcessHandle> downToFirstPrograms(ProcessHandle process) {

@@ -18,8 +18,12 @@ public final class Processes {
 
     // Positions in /proc/PID/stat, after the command's name.
     private static final int STATE = 0;
+    private static final int GROUP = 2;
     private static final int SESSION = 3;
     private static final int THREADS = 17;
+    private static final int CAUGHT_SIGNALS = 31;
+
+    private static final long SIGTERM_BIT = 1 << 14;
 
     private Processes() {}
 
@@ -41,6 +45,21 @@ public final class Processes {
     static boolean isShell(ProcessHandle process) {
         String program = process.info().command().orElse("").replace(" (deleted)", "");
         return SHELLS.contains(program.substring(program.lastIndexOf('/') + 1));
+    }
+
+    static boolean catchesSigterm(ProcessHandle process) {
+        String caught = statField(process, CAUGHT_SIGNALS);
+        return !caught.isEmpty() && (Long.parseUnsignedLong(caught) & SIGTERM_BIT) != 0;
+    }
+
+    /** False for the job of a shell with job control. */
+    static boolean isInLeadersGroup(ProcessHandle process) {
+        return statField(process, GROUP).equals(statField(process, SESSION));
+    }
+
+    /** Whether the process needs a processor or waits for a disk. */
+    static boolean isBusy(ProcessHandle process) {
+        return Set.of("R", "D").contains(statField(process, STATE));
     }
 
     /** Those of the candidates whose stdout or stderr is piped into the reader's stdin. */

@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /**
  * Stops a server whose supervisor was killed, in the order of {@link ProcessTree#terminate}. It is a shell script, because a second JVM
- * would double the supervisor's memory. Without {@code /proc}, it signals the server's whole process group at once.
+ * would double the supervisor's memory. Without {@code /proc}, it asks {@code ps}, and sees neither pipelines nor traps.
  */
 final class Watchdog {
     /** Its input ends when the supervisor does. The lists of process ids have a space before each id. */
@@ -25,19 +25,39 @@ final class Watchdog {
 
             has() { case " $1 " in *" $2 "*) ;; *) false ;; esac; }
 
+            # Prints PID:PARENT:SESSION for each running process. With ps, the group stands for the session.
+            list_processes() {
+                if [ -e /proc/self/stat ]; then
+                    for file in /proc/[0-9]*/stat; do
+                        read -r stat <"$file" || continue
+                        set -- ${stat##*) }
+                        state=$1 parent=$2 session=$4 threads=${18}
+                        [ "$state$threads" = Z1 ] || echo "${stat%% *}:$parent:$session"
+                    done
+                else
+                    ps -A -o pid= -o ppid= -o pgid= -o stat= | awk '$4 !~ /^Z/ { print $1 ":" $2 ":" $3 }'
+                fi
+            }
+
             # Finds the root's session and its descendants, and sets edges to their PID:PARENT.
             find_members() {
                 known=$members members= edges=
-                for file in /proc/[0-9]*/stat; do
-                    read -r stat <"$file" || continue
-                    pid=${stat%% *}
-                    set -- ${stat##*) }
-                    state=$1 parent=$2 session=$4 threads=${18}
-                    [ "$state$threads" != Z1 ] || continue
-                    if [ "$session" = "$root" ] || has "$known" "$pid" || has "$known$members" "$parent"; then
-                        members="$members $pid" edges="$edges $pid:$parent"
+                for process in $(list_processes); do
+                    edge=${process%:*} pid=${process%%:*}
+                    if [ "${process##*:}" = "$root" ] || has "$known" "$pid" || has "$known$members" "${edge#*:}"; then
+                        members="$members $pid" edges="$edges $edge"
                     fi
                 done
+                [ "$members" = "$known" ] || [ $# -gt 0 ] || find_members again # a child may be listed before its parent
+            }
+
+            # Sets traps if the shell catches SIGTERM.
+            note_trap() {
+                read -r stat <"/proc/$1/stat" && set -- ${stat##*) } && [ $((${32} >> 14 & 1)) = 1 ] && traps=1
+            }
+
+            is_in_leaders_group() {
+                read -r stat <"/proc/$1/stat" && set -- ${stat##*) } && [ "$3" = "$4" ]
             }
 
             reads_from_member() {
@@ -52,9 +72,13 @@ final class Watchdog {
             choose() {
                 if has "$signalled" "$1" || reads_from_member "$1"; then return; fi
                 signalled="$signalled $1" chosen="$chosen $1"
-                program=$(readlink "/proc/$1/exe")
+                program=$(readlink "/proc/$1/exe" || ps -o args= -p "$1" | cut -d ' ' -f 1)
                 program=${program% (deleted)}
-                has "$SHELLS" "${program##*/}" || return
+                if ! has "$SHELLS" "${program##*/}"; then
+                    if is_in_leaders_group "$1"; then programs="$programs $1"; fi
+                    return
+                fi
+                note_trap "$1"
                 for child in $edges; do [ "${child#*:}" != "$1" ] || choose "${child%:*}"; done
             }
 
@@ -64,18 +88,16 @@ final class Watchdog {
                 sleep 1
             }
 
-            if [ -e /proc/self/stat ]; then
-                while find_members; [ -n "$members" ]; do
-                    chosen=
-                    for edge in $edges; do has "$members" "${edge#*:}" || choose "${edge%:*}"; done
-                    [ -z "$chosen" ] || kill -TERM $chosen
-                    wait_or_kill $members "-$root"
-                done
-            else
-                kill -0 "-$root" && root=-$root
-                kill -TERM "$root"
-                while kill -0 "$root"; do wait_or_kill "$root"; done
-            fi""";
+            while find_members; [ -n "$members" ]; do
+                chosen= programs= traps=
+                for edge in $edges; do has "$members" "${edge#*:}" || choose "${edge%:*}"; done
+                suspended=${traps:+$programs} # as in Sigterm.java
+                [ -z "$suspended" ] || { kill -STOP $suspended; sleep 0.1; }
+                [ -z "$chosen" ] || kill -TERM $chosen
+                [ -z "$suspended" ] || sleep 1
+                [ -z "$programs" ] || kill -CONT $programs
+                wait_or_kill $members "-$root"
+            done""";
 
     private Watchdog() {}
 

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,6 +151,44 @@ class ServerTest {
         stopByWatchdog("LOG_BYTES=1000000 ./wrapper | cat", Duration.ofSeconds(30));
 
         assertThat(folder.resolve("events")).hasContent("drained\nworker");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "bash -c \"trap 'sleep 0.1; kill \\$!' TERM; python3 drainer.py & wait; wait\"",
+                "trap 'sleep 0.1; kill $!' TERM; python3 drainer.py & wait",
+                "trap 'sleep 0.1; kill $!; wait' TERM; python3 drainer.py & sleep 600"
+            })
+    void a_server_gets_one_sigterm_though_its_script_forwards_it(String command) throws Exception {
+        a_worker_gets_sigterm_only_after_its_parent_has_drained(command);
+    }
+
+    @Test
+    void the_watchdog_does_not_double_a_forwarded_sigterm() throws Exception {
+        writeDrainer();
+
+        stopByWatchdog("trap 'sleep 0.1; kill $!; wait' TERM; python3 drainer.py & wait", Duration.ofSeconds(30));
+
+        assertThat(folder.resolve("events")).hasContent("drained\nworker");
+    }
+
+    @Test
+    void the_watchdog_needs_neither_setsid_nor_proc() throws Exception {
+        writeDrainer();
+        Process shell = version().shell("./wrapper >/dev/null; exit").start();
+        awaitReady();
+        List<ProcessHandle> started = shell.descendants().toList();
+        try (NativePipe output = new NativePipe()) {
+            ProcessBuilder builder = Watchdog.of(shell, output, output, Duration.ofSeconds(30));
+            builder.environment().compute("SCRIPT", (_, script) -> script.replace("/proc/", "/no-proc/"));
+
+            builder.redirectInput(Path.of("/dev/null").toFile()).start().waitFor();
+
+            assertThat(folder.resolve("events")).hasContent("drained\nworker");
+        } finally {
+            started.forEach(ProcessHandle::destroyForcibly);
+        }
     }
 
     @Test
