@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.fleet.hook;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +16,8 @@ public final class Hook {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final Duration KILL_AFTER = Duration.ofSeconds(3);
+    private static final int NOT_FOUND = 127;
+    private static final int MAX_PATH_CHARS = 300;
 
     // How long a failed hook waits to see whether this process is being stopped too.
     private static final Duration GRACE = Duration.ofMillis(300);
@@ -54,14 +58,33 @@ public final class Hook {
             if (!run.isRevert()) Files.deleteIfExists(run.log());
             HookLog log = new HookLog(run.log());
             ProcessTree tree = new ProcessTree();
-            Optional<String> problem = await(tree.start(shell(run, log)), tree, isUndone, log);
+            Process shell = tree.start(shell(run, log));
+            Optional<String> problem = await(shell, tree, isUndone, log);
             if (problem.isEmpty()) return problem;
-            String output = log.tail();
+            String output =
+                    shell.isAlive() ? log.tail() : withInheritedCause(log.tail(), shell.exitValue(), System.getenv());
             if (!run.isRevert()) tree.terminate(KILL_AFTER); // nothing of the failed version may act after the revert
             return Optional.of(problem.get() + (output.isEmpty() ? "" : ": " + output));
         } catch (IOException e) {
             return Optional.of("could not be run: " + e.getMessage());
         }
+    }
+
+    /** A hook that works in the user's shell may fail with the variables that this process has started with. */
+    static String withInheritedCause(String output, int status, Map<String, String> environment) {
+        String path = environment.getOrDefault("PATH", "not set");
+        String temporary = environment.getOrDefault("TMPDIR", "");
+        String cause;
+        if (status == NOT_FOUND) {
+            cause = "its PATH is "
+                    + (path.length() > MAX_PATH_CHARS ? path.substring(0, MAX_PATH_CHARS) + "..." : path);
+        } else if (temporary.startsWith("/") && Files.notExists(Path.of(temporary))) {
+            cause = "its TMPDIR no longer exists";
+        } else {
+            return output;
+        }
+        String explained = output + "\n(the hook has the variables that Fileswarm was started with: " + cause + ")";
+        return OutputTail.of(explained.getBytes(StandardCharsets.UTF_8), /* isCut= */ false);
     }
 
     private ProcessBuilder shell(Run run, HookLog log) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -34,11 +35,32 @@ class HookTest {
         assertThat(runFailingHook(() -> false)).contains("exited with status 1");
     }
 
+    @Test
+    void a_missing_program_is_reported_with_the_path() throws Exception {
+        assertThat(run("no-such-program", () -> false).orElseThrow())
+                .contains(
+                        "status 127",
+                        "not found",
+                        "its PATH is " + System.getenv("PATH").split(":", 2)[0]);
+    }
+
+    @Test
+    void a_deleted_temporary_folder_is_named() {
+        assertThat(Hook.withInheritedCause("failed", 1, Map.of("TMPDIR", path + "/gone")))
+                .contains("failed", "TMPDIR no longer exists");
+        assertThat(Hook.withInheritedCause("failed", 1, Map.of("TMPDIR", path.toString())))
+                .isEqualTo("failed");
+    }
+
     private Optional<String> runFailingHook(BooleanSupplier isShuttingDown) throws Exception {
+        return run("exit 1", isShuttingDown);
+    }
+
+    private Optional<String> run(String command, BooleanSupplier isShuttingDown) throws Exception {
         Hook.Run run = new Hook.Run(
                 new LinkedVersion(Reference.parse("anna/app"), path.resolve("current"), path, 1, null),
                 path.resolve("log"),
                 false);
-        return new Hook("exit 1", 60, () -> isStopping, isShuttingDown).run(run, () -> false);
+        return new Hook(command, 60, () -> isStopping, isShuttingDown).run(run, () -> false);
     }
 }
