@@ -8,6 +8,15 @@ import org.jspecify.annotations.NullMarked;
 /** The file system as the agent's process sees it. Thread-safe. */
 @NullMarked
 public interface FilesService {
-    /** Returns a text for each absolute path. It is equal in all processes to which the path means the same file. */
-    List<String> identify(List<String> paths) throws AgentException, IOException;
+    /**
+     * What a process finds at a path.
+     *
+     * @param key the device and the inode
+     * @param stamp the size and the time of the last change
+     * @param isOnShare whether it is on a network or FUSE volume, where each mount has its own keys
+     */
+    record Identity(String key, String stamp, boolean isOnShare) {}
+
+    /** Returns the identity of each absolute path. */
+    List<Identity> identify(List<String> paths) throws AgentException, IOException;
 }

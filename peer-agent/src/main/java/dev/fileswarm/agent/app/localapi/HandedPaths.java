@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.localapi;
 
+import dev.fileswarm.agent.app.localapi.FilesService.Identity;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.service.GatewayService;
@@ -17,14 +18,20 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The paths that a call has the agent read or write. Each must mean the same file to the caller and to the agent. */
+/**
+ * The paths that a call has the agent read or write. Each must mean the same file to the caller and to the agent.
+ *
+ * @param mayBeAgentsOwn whether a path may lie in a folder that only the agent has, as when a sidecar subscribes to the agent's volume
+ */
 @NullMarked
-record HandedPaths(List<Path> paths) {
-    private static final String MISSING = "missing";
-    private static final String UNKNOWN = "unknown";
+record HandedPaths(List<Path> paths, boolean mayBeAgentsOwn) {
+    private static final Identity MISSING = new Identity("missing", "", /* isOnShare= */ false);
+    private static final Identity UNKNOWN = new Identity("unknown", "", /* isOnShare= */ false);
+    private static final String SHARE_TYPES = "nfs4?|cifs|smb3|ceph|lustre|beegfs|9p|virtiofs|fuse(?!.*overlay).*";
 
     /** Leaves out a path that only names an entry of the agent's lists, as in {@code withdraw}. */
     static HandedPaths of(Call call, Object[] arguments) {
@@ -38,7 +45,7 @@ record HandedPaths(List<Path> paths) {
         } catch (InvalidPathException e) {
             // the agent refuses it
         }
-        return new HandedPaths(paths);
+        return new HandedPaths(paths, call.name().equals("SubscriptionsService.subscribe"));
     }
 
     private static List<String> pathsIn(String call, @Nullable Object argument) {
@@ -70,26 +77,71 @@ record HandedPaths(List<Path> paths) {
     void requireSameIn(FilesService agent) throws AgentException, IOException {
         List<String> existing = new ArrayList<>();
         for (Path path : paths) existing.add(nearestExisting(path).toString());
-        List<String> here = identify(existing);
-        List<String> there = agent.identify(existing);
+        List<Identity> here = identify(existing);
+        List<Identity> there = agent.identify(existing);
         for (int i = 0; i < existing.size(); i++) {
-            if (there.get(i).equals(here.get(i)) || there.get(i).equals(UNKNOWN)) continue;
-            boolean wasJustReplaced = !identityOf(existing.get(i)).equals(here.get(i));
-            if (!wasJustReplaced) throw differs(paths.get(i));
+            if (there.get(i).key().equals(here.get(i).key()) || there.get(i).equals(UNKNOWN)) continue;
+            Path found = Path.of(existing.get(i));
+            boolean wasJustReplaced =
+                    !identityOf(existing.get(i)).key().equals(here.get(i).key());
+            if (wasJustReplaced || isAgentsOwn(paths.get(i), found, agent)) continue;
+            if (!isOnOneShare(found, here.get(i), there.get(i), agent)) throw differs(paths.get(i));
         }
     }
 
+    private boolean isAgentsOwn(Path path, Path existing, FilesService agent) throws AgentException, IOException {
+        return mayBeAgentsOwn
+                && !path.equals(existing)
+                && !ProcessPaths.isPerProcess(path)
+                && existsFor(agent, existing.resolve(path.getName(existing.getNameCount())));
+    }
+
+    /** Two mounts are of one share if the agent sees a file that this process creates. On a read-only one, the stamps must do. */
+    private static boolean isOnOneShare(Path path, Identity here, Identity there, FilesService agent)
+            throws AgentException, IOException {
+        if (there.equals(MISSING) || !(here.isOnShare() || there.isOnShare())) return false;
+        boolean isFolder = Files.isDirectory(path);
+        if (!isFolder && !here.stamp().equals(there.stamp())) return false;
+        String name = ".mount." + UUID.randomUUID() + ".part";
+        Path probe = isFolder ? path.resolve(name) : path.resolveSibling(name);
+        try {
+            Files.createFile(probe);
+        } catch (IOException e) {
+            return here.stamp().equals(there.stamp());
+        }
+        try {
+            return existsFor(agent, probe);
+        } finally {
+            Files.deleteIfExists(probe);
+        }
+    }
+
+    private static boolean existsFor(FilesService agent, Path path) throws AgentException, IOException {
+        return !agent.identify(List.of(path.toString())).contains(MISSING);
+    }
+
     /** Implements {@link FilesService} for this process. */
-    static List<String> identify(List<String> paths) {
-        List<String> identities = new ArrayList<>();
+    static List<Identity> identify(List<String> paths) {
+        List<Identity> identities = new ArrayList<>();
         for (String path : paths) identities.add(identityOf(path));
         return identities;
     }
 
-    private static String identityOf(String path) {
+    private static boolean isOnShare(Path path) {
         try {
-            return String.valueOf(Files.readAttributes(Path.of(path), BasicFileAttributes.class)
-                    .fileKey());
+            return Files.getFileStore(path).type().matches(SHARE_TYPES);
+        } catch (IOException e) {
+            return false; // a chroot may not list its mounts
+        }
+    }
+
+    private static Identity identityOf(String path) {
+        try {
+            BasicFileAttributes file = Files.readAttributes(Path.of(path), BasicFileAttributes.class);
+            return new Identity(
+                    String.valueOf(file.fileKey()),
+                    file.size() + " " + file.lastModifiedTime(),
+                    isOnShare(Path.of(path)));
         } catch (NoSuchFileException e) {
             return MISSING;
         } catch (IOException | InvalidPathException e) {

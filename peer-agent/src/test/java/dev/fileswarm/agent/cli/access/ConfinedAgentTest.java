@@ -35,7 +35,8 @@ class ConfinedAgentTest {
                 install -d -m 770 -o 54321 team
                 mount --bind volume volume
                 mount -t tmpfs none tmp
-                mkdir tmp/dist
+                mkdir tmp/dist tmp/only-there
+                touch tmp/only-there.txt
                 echo agent | tee tmp/dist/a tmp/x
             )
             exec setpriv --regid=54321 --clear-groups --bounding-set=-dac_override --inh-caps=-dac_override "$@"
@@ -94,6 +95,8 @@ class ConfinedAgentTest {
                 "get f --into tmp",
                 "get f --into link --background",
                 "get f -o tmp/x --force",
+                "get f -o tmp/only-there.txt --force",
+                "subscribe ben/model --into tmp/dist",
                 "get ben/model --into tmp --dry-run",
                 "get ben/model --reuse tmp/x",
                 "push tmp/dist",
@@ -119,6 +122,40 @@ class ConfinedAgentTest {
 
         assertThat(here.resolve("volume/new/f")).hasContent("data");
         assertThat(anna.run("get", "f", "--into", "tmp", "-o", "-").out()).isEqualTo("data");
+    }
+
+    @Test
+    void a_subscription_may_name_a_folder_that_only_the_agent_has() {
+        succeed(anna, "subscribe", "ben/model:v1", "--into", "tmp/only-there/model", "--wait");
+        succeed(anna, "unsubscribe", "ben/model:v1");
+    }
+
+    @Test
+    void a_share_may_be_mounted_twice() throws Exception {
+        assumeTrue(shell("command -v bindfs && [ -w /dev/fuse ]") == 0, "skipped: needs bindfs");
+        String inAgent = "nsenter -m -t " + agent.pid();
+        try {
+            assertThat(shell("mkdir share other same read-only unlike && echo a >share/a && echo bb >other/a"
+                            + " && bindfs share same && bindfs -r share read-only && bindfs other unlike"
+                            + " && for to in same read-only unlike; do " + inAgent
+                            + " bindfs $PWD/share $PWD/$to; done"))
+                    .isZero();
+
+            succeed(anna, "push", "read-only/a", "read");
+            succeed(anna, "get", "f", "--into", "same");
+
+            assertThat(here.resolve("share").toFile().list()).containsExactlyInAnyOrder("a", "f");
+            assertThat(anna.run("push", "unlike/a").err()).contains("different mounts");
+        } finally {
+            shell("for to in same read-only unlike; do umount -l $to; " + inAgent + " umount -l $PWD/$to; done");
+        }
+    }
+
+    private int shell(String script) throws Exception {
+        return new ProcessBuilder("sh", "-c", script)
+                .directory(here.toFile())
+                .start()
+                .waitFor();
     }
 
     @Test
