@@ -97,7 +97,8 @@ public final class ConfiguredSubscriptions {
                         null,
                         flag("no-hard-links"),
                         patterns("include"),
-                        patterns("exclude"))
+                        patterns("exclude"),
+                        /* umask= */ null)
                 .parse();
     }
 

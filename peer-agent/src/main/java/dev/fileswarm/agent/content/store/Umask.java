@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The permission bits that a command's new files must not have. An agent has a umask of its own, so a command sends this
@@ -17,6 +18,7 @@ public record Umask(int bits) {
     public static final Umask NONE = new Umask(0);
 
     private static final int GROUP_AND_OTHERS = 0077;
+    private static final int READ = 0444;
     private static final int PLAIN = 0666;
     private static final int ALL = 0777;
 
@@ -39,6 +41,34 @@ public record Umask(int bits) {
         } catch (IOException | UnsupportedOperationException e) {
             return Optional.empty();
         }
+    }
+
+    /** The umask of this process. Empty where the system does not show it. */
+    public static Optional<Umask> ofProcess() {
+        try {
+            for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
+                if (line.startsWith("Umask:"))
+                    return Optional.of(new Umask(
+                            Integer.parseInt(line.substring("Umask:".length()).strip(), 8)));
+            }
+        } catch (IOException e) {
+            // not Linux
+        }
+        return Optional.empty();
+    }
+
+    /** Creates a folder and its missing parents. Without a mask, they get this process's umask. */
+    public static void createFolders(Path folder, @Nullable Umask mask) throws IOException {
+        if (Files.isDirectory(folder)) return;
+        Path parent = folder.getParent();
+        if (mask != null && parent != null) createFolders(parent, mask);
+        Files.createDirectories(folder);
+        if (mask != null) mask.applyToFolder(folder);
+    }
+
+    /** Whether this mask hides files from accounts that the other lets read them. */
+    public boolean hidesMoreThan(Umask other) {
+        return (bits & ~other.bits & READ) != 0;
     }
 
     /** Gives a file the permissions that it would have if the command had created it. */

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -49,7 +50,7 @@ public record SubscriptionList(
     /** Releases before 0.6.0 refuse this format, and so drop no startup check. */
     private static final int FORMAT_WITH_STARTUP_CHECKS = 4;
 
-    /** Releases before 0.7.0 refuse this format. They would download what the patterns leave out. */
+    /** Releases before 0.7.0 refuse this format. They would download what the patterns leave out, and ignore a umask. */
     private static final int FORMAT_WITH_PATTERNS = 5;
 
     /** Releases before 0.4.0 ignore {@code archives}, and would follow one in {@code subscriptions} as a subscriber. */
@@ -74,8 +75,15 @@ public record SubscriptionList(
                     all.stream().filter(Subscription::pinsVersion).toList());
         }
 
+        /** The mode of {@code versions} protects one artifact under any release. A wildcard has yet to create its folders. */
+        private static boolean isProtectedOnlyByUmask(Subscription subscription) {
+            Umask umask = subscription.storage().umask();
+            return subscription.pattern().name() == null && umask != null && umask.hidesMoreThan(Umask.NONE);
+        }
+
         private static int formatOf(List<Subscription> all) {
-            if (all.stream().anyMatch(one -> one.paths().hasPatterns())) return FORMAT_WITH_PATTERNS;
+            if (all.stream().anyMatch(one -> one.paths().hasPatterns() || isProtectedOnlyByUmask(one)))
+                return FORMAT_WITH_PATTERNS;
             if (all.stream().anyMatch(one -> one.workload().hasStartupCheck())) return FORMAT_WITH_STARTUP_CHECKS;
             if (all.stream().anyMatch(one -> one.pinsVersion() || one.workload().check() != null))
                 return FORMAT_WITH_PINS_OR_CHECKS;
@@ -176,6 +184,15 @@ public record SubscriptionList(
                         && own.conflictsWith(subscription)
                         && !own.equals(subscription))
                 .toList();
+    }
+
+    /** Gives a subscription the umask of the one in its folder, so that a retry from another shell changes no permissions. */
+    Subscription withFormerUmask(Subscription given) {
+        for (Subscription former : all()) {
+            if (former.folder().equals(given.folder()))
+                return given.withUmask(former.storage().umask());
+        }
+        return given;
     }
 
     /** Adds a subscription, in place of one to the same artifacts in the same folder. */

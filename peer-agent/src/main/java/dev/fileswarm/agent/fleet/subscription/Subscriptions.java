@@ -168,10 +168,10 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
     }
 
     @Override
-    public synchronized void subscribe(Subscription subscription)
-            throws AgentException, IOException, InterruptedException {
+    public synchronized void subscribe(Subscription given) throws AgentException, IOException, InterruptedException {
         requireOpen();
-        dismissKilled(subscription);
+        dismissKilled(given);
+        Subscription subscription = list.withFormerUmask(given);
         SubscriptionList before = list;
         SubscriptionList after = before.with(subscription);
         if (subscription.pinsVersion()) {

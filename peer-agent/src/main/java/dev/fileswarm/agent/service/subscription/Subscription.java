@@ -3,6 +3,7 @@ package dev.fileswarm.agent.service.subscription;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.name.TagPattern;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A machine's standing order to keep versions of an artifact. Its JSON is that of {@link SubscriptionFields}. */
 @NullMarked
@@ -115,6 +117,18 @@ public sealed interface Subscription {
         return this instanceof Archive;
     }
 
+    default Subscription withUmask(@Nullable Umask umask) {
+        StorageOptions masked = new StorageOptions(
+                storage().keep(),
+                storage().maxBytes(),
+                storage().outsideLinks(),
+                storage().noHardLinks(),
+                umask);
+        return archive()
+                ? new Archive(reference(), folder(), masked)
+                : new Live(reference(), folder(), masked, workload(), attachable(), paths());
+    }
+
     /** What the agent follows while another process attaches to run the hook, the check and the server. */
     default Subscription forAttachedServer() {
         WorkloadOptions onlyTimeout =
@@ -166,7 +180,7 @@ public sealed interface Subscription {
 
     /** Not for an archive in a bucket. */
     default Path folderPath() {
-        if (bucket().isPresent()) throw new IllegalStateException(folder() + " is no folder");
+        if (bucket().isPresent()) throw new IllegalStateException(folder() + " is a bucket, not a folder");
         return Path.of(folder());
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.service.subscription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.fileswarm.agent.content.store.Umask;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,8 @@ public record SubscriptionFields(
         boolean noHardLinks,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> include,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> exclude) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> exclude,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Umask umask) {
 
     static SubscriptionFields of(Subscription subscription) {
         StorageOptions storage = subscription.storage();
@@ -50,7 +52,8 @@ public record SubscriptionFields(
                 workload.server(),
                 storage.noHardLinks(),
                 subscription.paths().include(),
-                subscription.paths().exclude());
+                subscription.paths().exclude(),
+                storage.umask());
     }
 
     /**
@@ -61,7 +64,7 @@ public record SubscriptionFields(
     public Subscription parse() {
         if (reference == null || folder == null)
             throw new IllegalArgumentException("a reference and a folder are needed");
-        StorageOptions storage = new StorageOptions(keep, maxBytes, outsideLinks, noHardLinks);
+        StorageOptions storage = new StorageOptions(keep, maxBytes, outsideLinks, noHardLinks, umask);
         WorkloadOptions workload = new WorkloadOptions(onUpdate, check, server, hookTimeoutSeconds);
         PathSelection paths = new PathSelection(include, exclude);
         if (!archive) return new Subscription.Live(reference, folder, storage, workload, attachable, paths);

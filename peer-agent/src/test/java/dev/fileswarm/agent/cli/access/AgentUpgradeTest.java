@@ -72,6 +72,8 @@ class AgentUpgradeTest {
 
             assertThat(push.status()).isEqualTo(1);
             assertThat(push.err()).contains("other-version", "an earlier release", "fileswarm stop");
+            // It would ignore the umask.
+            assertThat(anna.run("subscribe", "anna/a", "--into=a").err()).contains("an earlier release");
             assertThat(anna.run("list").out()).contains("a.txt");
             assertThat(anna.run("status").out()).contains("connected");
         } finally {

@@ -30,7 +30,7 @@ import picocli.CommandLine.ParseResult;
  */
 public final class SystemAccount {
     static final String UNIT = "fileswarm-agent.service";
-    static final Path HOME = Path.of("/var/lib/fileswarm");
+    public static final Path HOME = Path.of("/var/lib/fileswarm");
 
     private static final String NAME = "fileswarm";
     private static final String OPTION = "--system";

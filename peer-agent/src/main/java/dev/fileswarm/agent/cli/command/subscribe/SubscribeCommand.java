@@ -208,7 +208,8 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
         SubscriptionsService subscriptions = agent().start().subscriptions();
         Optional<BucketPath> bucket = subscription.bucket();
         if (bucket.isPresent()) tell(subscriptions.checkBucket(bucket.get()));
-        subscriptions.subscribe(subscription);
+        Subscription masked = CallerUmask.addTo(subscription, invocation());
+        subscriptions.subscribe(masked);
         output().done((archive ? "archiving " : "subscribed to ") + subscription.reference() + " in "
                 + subscription.folder());
 
@@ -219,6 +220,7 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
             HookAdvice.of(onUpdate, surroundings().environment()).ifPresent(output()::warn);
         LiveWait wait = new LiveWait(subscriptions, subscription, output());
         List<SubscriptionStatus> statuses = waits ? wait.await(waitLimit.start(System::nanoTime)) : wait.statuses();
+        CallerUmask.warning(masked, statuses.getFirst().subscription()).ifPresent(output()::warn);
         if (!waits && statuses.stream().allMatch(status -> status.wantedVersion() == null)) {
             Advice reason = statuses.getFirst().progress().explanation();
             output().note(reason.isEmpty() ? Advice.of("no version is known yet") : reason);
@@ -234,7 +236,8 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
     /** Runs the server beside the home's agent, or with an agent of its own if there is none. */
     private ExitStatus runServer(Subscription subscription) throws IOException, AgentException, InterruptedException {
         String name = member().requireName().value();
-        AttachedServer server = new AttachedServer(invocation(), subscription, readyPort);
+        AttachedServer server =
+                new AttachedServer(invocation(), CallerUmask.addTo(subscription, invocation()), readyPort);
         while (true) {
             try (FolderLock lease = server.awaitTurn().orElse(null)) {
                 if (lease == null) return runAgent(name, null);
@@ -312,7 +315,8 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
                             serving.server(readyPort != null, output().isJson()),
                             noHardLinks,
                             patterns.include(),
-                            patterns.exclude())
+                            patterns.exclude(),
+                            /* umask= */ null)
                     .parse();
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.SymbolicLinks;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,7 @@ final class Restoration implements AutoCloseable {
     private final SubscribedFolder folder;
     private final VersionStore store;
     private final VersionFiles target;
+    private final @Nullable Umask umask;
     private final Modes.Unlocked unlocked = new Modes.Unlocked();
     private final Map<ContentId, List<TreeEntry.File>> missing = new HashMap<>();
 
@@ -41,6 +44,7 @@ final class Restoration implements AutoCloseable {
         this.folder = folder;
         this.store = store;
         this.target = target;
+        this.umask = store.umask();
     }
 
     /** Tries each source once. What none of them has stays missing. */
@@ -69,10 +73,16 @@ final class Restoration implements AutoCloseable {
         Path path = target.locate(entry);
         unlocked.parentOf(path);
         switch (entry) {
-            case TreeEntry.Folder _ -> Files.createDirectory(path);
+            case TreeEntry.Folder _ -> {
+                Files.createDirectory(path);
+                if (umask != null) umask.applyToFolder(path);
+            }
             case TreeEntry.Link link -> SymbolicLinks.create(path, link.target());
             case TreeEntry.File file
-            when file.sizeBytes() == 0 -> Files.createFile(path).toFile().setExecutable(file.isExecutable(), false);
+            when file.sizeBytes() == 0 -> {
+                Files.createFile(path).toFile().setExecutable(file.isExecutable(), false);
+                if (umask != null) umask.applyToFile(path, file.isExecutable());
+            }
             case TreeEntry.File file ->
                 missing.computeIfAbsent(file.content(), _ -> new ArrayList<>()).add(file);
         }

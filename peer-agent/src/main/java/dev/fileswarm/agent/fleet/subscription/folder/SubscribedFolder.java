@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.fleet.subscription.state.FolderView;
@@ -79,10 +80,16 @@ public final class SubscribedFolder implements AutoCloseable {
 
     /** Opens the folder, and creates it if it is missing. Fails if it is in use, or holds another artifact. */
     public static SubscribedFolder open(Path path, String artifact) throws AgentException, IOException {
+        return open(path, artifact, null);
+    }
+
+    /** As {@link #open(Path, String)}, with a umask for the folders that it creates. */
+    public static SubscribedFolder open(Path path, String artifact, @Nullable Umask umask)
+            throws AgentException, IOException {
         requireUsable(path, artifact);
         FileChannel lock = null;
         try {
-            Files.createDirectories(path.resolve("versions"));
+            Umask.createFolders(path.resolve("versions"), umask);
             PrivateFiles.createFolder(path.resolve(OWN_FOLDER));
             lock = FileChannel.open(
                     path.resolve(OWN_FOLDER).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -125,7 +132,7 @@ public final class SubscribedFolder implements AutoCloseable {
                 throw ErrorCode.FILE_EXISTS.exception(folder + " is not a folder", "choose another folder");
             }
             if (pattern.name() != null) requireUsable(folder, pattern.owner() + "/" + pattern.name());
-            if (!Files.isDirectory(folder)) Files.createDirectories(folder);
+            Umask.createFolders(folder, subscription.storage().umaskToApply());
             folder.getFileSystem().provider().checkAccess(folder, AccessMode.WRITE);
             if (!subscription.archive()) requireSymbolicLinks(folder);
         } catch (FileSystemException e) {

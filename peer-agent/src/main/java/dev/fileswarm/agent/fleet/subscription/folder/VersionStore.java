@@ -8,6 +8,7 @@ import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.SparseFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.staging.HardLinkPolicy;
 import dev.fileswarm.agent.fleet.subscription.folder.KeptVersions.Downloader;
@@ -84,6 +85,11 @@ public final class VersionStore {
 
     public Inventory inventory() {
         return inventory;
+    }
+
+    @Nullable
+    Umask umask() {
+        return subscription.storage().umaskToApply();
     }
 
     HardLinkPolicy hardLinkPolicy() {
@@ -279,9 +285,12 @@ public final class VersionStore {
                 subscription.storage().outsideLinks());
     }
 
-    private static FetchRequest request(ArtifactVersion version, TreeRequest tree, Path root, FetchOptions options) {
+    private FetchRequest request(ArtifactVersion version, TreeRequest tree, Path root, FetchOptions options) {
         FetchTarget target = new FetchTarget(
-                Objects.requireNonNull(root.getParent()), root.getFileName().toString(), /* force= */ true);
+                Objects.requireNonNull(root.getParent()).toString(),
+                root.getFileName().toString(),
+                /* force= */ true,
+                umask());
         return new FetchRequest.Tree(version.body(), tree, target, options);
     }
 
@@ -289,7 +298,7 @@ public final class VersionStore {
             throws AgentException, IOException, InterruptedException {
         // Without its record, the download would later count as the user's files.
         if (folder.isWiped()) throw new IOException(folder.path() + " has lost its state");
-        Files.createDirectories(request.folderPath());
+        Umask.createFolders(request.folderPath(), request.destination().umask());
         return downloader.run(listener -> trees.jobs().start(request, listener).await());
     }
 

@@ -182,7 +182,8 @@ public abstract class FolderWorker {
 
     public SubscribedFolder open() throws AgentException, IOException {
         if (subscription.pattern().name() == null) SubscribedFolder.requireOwnOrAbsent(path);
-        SubscribedFolder folder = SubscribedFolder.open(path, artifact);
+        SubscribedFolder folder =
+                SubscribedFolder.open(path, artifact, subscription.storage().umaskToApply());
         context.known().remember(subscription);
         // Of several agents, the last to start decides. Otherwise each would undo the others' work in every pass.
         if (!hasSetPatterns || folder.state().versions().isEmpty()) setPatterns(folder);
