@@ -12,6 +12,7 @@ import dev.fileswarm.agent.cli.command.help.HelpText;
 import dev.fileswarm.agent.cli.command.help.Overview;
 import dev.fileswarm.agent.cli.command.service.SystemAccount;
 import dev.fileswarm.agent.cli.failure.ErrorPrinter;
+import dev.fileswarm.agent.cli.home.HomeOwner;
 import dev.fileswarm.agent.cli.output.JsonLine;
 import dev.fileswarm.agent.cli.output.LogLines;
 import dev.fileswarm.agent.cli.output.Screen;
@@ -60,6 +61,8 @@ public final class Main extends GlobalOptions implements Runnable {
 
     private static boolean isLongLived;
 
+    private static volatile Optional<HomeOwner> homeOwner = Optional.empty();
+
     @Option(
             names = {"-V", "--version"},
             description = "Show the version.")
@@ -79,6 +82,7 @@ public final class Main extends GlobalOptions implements Runnable {
         ownsProcess = true;
         Farewell.prepare();
         int status = run(Surroundings.ofProcess(new Fileswarm()), List.of(arguments));
+        homeOwner.ifPresent(HomeOwner::handBack);
         Farewell.isOver();
         if (status != ExitStatus.OK.code()) System.exit(status);
         // Returning is cheaper than System.exit, which opens every jar on the class path to look for a logger.
@@ -141,6 +145,7 @@ public final class Main extends GlobalOptions implements Runnable {
                 .findFirst();
         if (options.system && explained.isEmpty() && SystemAccount.runs(parsed))
             return SystemAccount.execute(parsed, options, surroundings);
+        if (ownsProcess && homeOwner.isEmpty()) homeOwner = HomeOwner.find(surroundings, options);
         if (explained.isEmpty() && WriterJob.runs(parsed, surroundings))
             return WriterJob.execute(parsed, options, surroundings);
         Optional<Integer> onVolume =

@@ -6,8 +6,10 @@ import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.home.HomeOwner;
 import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.AgentService;
@@ -55,6 +57,9 @@ public final class BackgroundAgent {
 
     /** Process numbers of the agents that this process has started: one identity's command may start another's. */
     private static final Set<Long> STARTED = ConcurrentHashMap.newKeySet();
+
+    private static final String PATH_VARIABLES =
+            "(FILESWARM|AWS|HF)_(.*_)?(FILE|HOME|BUNDLE)|FILESWARM_CACHE_DIR|HF_TOKEN_PATH|JAVA_HOME|SSL_CERT_FILE|TMPDIR";
 
     private BackgroundAgent() {}
 
@@ -145,6 +150,7 @@ public final class BackgroundAgent {
 
     private static Process launch(Invocation invocation, List<String> arguments) throws IOException {
         Home home = invocation.home();
+        HomeOwner.refuseAgentAsRoot(home, invocation.surroundings().environment());
         PrivateFiles.createFolder(home.file(HomeFile.LOGS));
         // ProcessBuilder would report an unwritable log as a program that cannot be run.
         Files.write(home.file(HomeFile.AGENT_LOG), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -152,6 +158,7 @@ public final class BackgroundAgent {
         builder.environment().putAll(invocation.surroundings().environment());
         builder.environment()
                 .merge(JAVA_OPTIONS, LOG_MORE, (given, more) -> more + " " + given); // what was given counts
+        builder.environment().replaceAll((name, value) -> forAnyFolder(name, value, invocation.surroundings()));
         builder.environment().remove(WriterKey.VARIABLE); // hooks would inherit it
         builder.directory(home.folder().toFile()); // or it would hold the one where the command was given
         return builder.redirectErrorStream(true)
@@ -159,6 +166,14 @@ public final class BackgroundAgent {
                         home.file(HomeFile.AGENT_LOG).toFile()))
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .start();
+    }
+
+    /** Makes a path in a variable absolute, since the agent and its hooks work in other folders. */
+    static String forAnyFolder(String name, String value, Surroundings surroundings) {
+        boolean isRelative = !value.isEmpty() && !value.startsWith("/") && !value.startsWith("~");
+        return isRelative && name.matches(PATH_VARIABLES)
+                ? surroundings.resolve(Path.of(value)).toString()
+                : value;
     }
 
     /** @param arguments {@code peer NAME} and its options */

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.home.ConfiguredFingerprints;
 import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
 import dev.fileswarm.agent.cli.home.DiskSettings;
 import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.home.HomeOwner;
 import dev.fileswarm.agent.cli.home.PortRange;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -64,6 +65,7 @@ public final class OwnAgent {
     public static Agent start(Invocation invocation, AgentSettings settings, Consumer<Advice> lines)
             throws IOException, AgentException {
         Home home = invocation.home();
+        HomeOwner.refuseAgentAsRoot(home, invocation.surroundings().environment());
         PrivateFiles.createFolder(home.folder());
         SharedHome.takeOver(home);
         BoundedLog log = new BoundedLog(home.file(HomeFile.AGENT_LOG));

@@ -52,6 +52,16 @@ class DetachedTest {
         }
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void the_child_does_not_ignore_what_its_starter_ignores() throws Exception {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "trap '' TERM; exec \"$@\"", "sh"));
+        command.addAll(Detached.PREFIX);
+        command.addAll(List.of("sh", "-c", "kill $$"));
+
+        assertThat(new ProcessBuilder(command).start().waitFor()).isEqualTo(143);
+    }
+
     private static ProcessBuilder detachedCat() {
         List<String> command = new ArrayList<>(Detached.PREFIX);
         command.add("/bin/cat");

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.access.StatusReporter;
 import dev.fileswarm.agent.cli.access.TrackerWait;
 import dev.fileswarm.agent.cli.access.Trackers;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.home.HomeOwner;
 import dev.fileswarm.agent.cli.home.PortRange;
 import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -90,10 +91,15 @@ public abstract class AgentCommand extends Command {
         PeerName peer = chooseName(name);
         CountDownLatch closed = new CountDownLatch(1);
         try {
+            Optional<HomeOwner> owner =
+                    HomeOwner.find(surroundings(), invocation().options());
             try (Agent agent = start(peer, ports, bind)) {
                 Duration limit = closeLimit();
-                Runtime.getRuntime()
-                        .addShutdownHook(new Thread(() -> stopAndWait(agent, closed, limit), "stop the agent"));
+                Runnable stop = () -> {
+                    stopAndWait(agent, closed, limit);
+                    owner.ifPresent(HomeOwner::handBack); // after a signal, the process does not wait for Main
+                };
+                Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop the agent"));
                 // Before the local API opens, so that a command which has started this agent finds the gateway.
                 if (gateway.isPresent())
                     reportGateway(gateway.get(), agent.gateway().start(gateway.get()));
