@@ -16,6 +16,9 @@ public final class Processes {
     public static final Set<String> SHELLS =
             Set.of("sh", "ash", "bash", "busybox", "dash", "fish", "ksh", "ksh93", "mksh", "zsh");
 
+    /** The shells that keep waiting for a suspended command. In zsh, {@code wait} returns. */
+    public static final Set<String> PATIENT_SHELLS = Set.of("sh", "ash", "bash", "busybox", "dash");
+
     // Positions in /proc/PID/stat, after the command's name.
     private static final int STATE = 0;
     private static final int GROUP = 2;
@@ -43,8 +46,12 @@ public final class Processes {
 
     /** Also true for a shell script, and for a shell whose file an upgrade has replaced. */
     static boolean isShell(ProcessHandle process) {
+        return SHELLS.contains(programOf(process));
+    }
+
+    static String programOf(ProcessHandle process) {
         String program = process.info().command().orElse("").replace(" (deleted)", "");
-        return SHELLS.contains(program.substring(program.lastIndexOf('/') + 1));
+        return program.substring(program.lastIndexOf('/') + 1);
     }
 
     static boolean catchesSigterm(ProcessHandle process) {

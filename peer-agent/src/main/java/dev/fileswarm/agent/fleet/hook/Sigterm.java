@@ -36,12 +36,10 @@ final class Sigterm {
         List<ProcessHandle> trapping = chosen.stream()
                 .filter(process -> Processes.isShell(process) && Processes.catchesSigterm(process))
                 .toList();
-        // A shell with job control would take a suspended job for finished.
         List<ProcessHandle> suspended = new ArrayList<>(trapping.stream()
                 .flatMap(ProcessHandle::descendants)
                 .distinct()
-                .filter(process ->
-                        chosen.contains(process) && !Processes.isShell(process) && Processes.isInLeadersGroup(process))
+                .filter(process -> chosen.contains(process) && !Processes.isShell(process) && canBeSuspended(process))
                 .sorted()
                 .toList());
         suspended.forEach(program -> signal(program, Native.SIGSTOP));
@@ -61,6 +59,13 @@ final class Sigterm {
         } finally {
             suspended.forEach(program -> signal(program, Native.SIGCONT));
         }
+    }
+
+    /** Some shells, and all with job control, would take a suspended program for finished. */
+    private static boolean canBeSuspended(ProcessHandle program) {
+        return Processes.isInLeadersGroup(program)
+                && Processes.PATIENT_SHELLS.contains(
+                        program.parent().map(Processes::programOf).orElse(""));
     }
 
     private static boolean isInTrap(ProcessHandle shell, List<ProcessHandle> chosen) {

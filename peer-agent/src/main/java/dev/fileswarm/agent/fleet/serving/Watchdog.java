@@ -79,6 +79,7 @@ final class Watchdog {
                     return
                 fi
                 note_trap "$1"
+                has "$PATIENT_SHELLS" "${program##*/}" || impatient=1
                 for child in $edges; do [ "${child#*:}" != "$1" ] || choose "${child%:*}"; done
             }
 
@@ -89,8 +90,9 @@ final class Watchdog {
             }
 
             while find_members; [ -n "$members" ]; do
-                chosen= programs= traps=
+                chosen= programs= traps= impatient=
                 for edge in $edges; do has "$members" "${edge#*:}" || choose "${edge%:*}"; done
+                [ -z "$impatient" ] || traps=
                 suspended=${traps:+$programs} # as in Sigterm.java
                 [ -z "$suspended" ] || { kill -STOP $suspended; sleep 0.1; }
                 [ -z "$chosen" ] || kill -TERM $chosen
@@ -113,6 +115,7 @@ final class Watchdog {
         UserEnvironment.restore(builder.environment());
         builder.environment().put("SCRIPT", SCRIPT); // keeps its line in a process list short
         builder.environment().put("SHELLS", String.join(" ", Processes.SHELLS));
+        builder.environment().put("PATIENT_SHELLS", String.join(" ", Processes.PATIENT_SHELLS));
         return builder.redirectOutput(out.writeEnd()).redirectError(err.writeEnd());
     }
 }
