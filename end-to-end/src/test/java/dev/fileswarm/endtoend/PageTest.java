@@ -318,11 +318,8 @@ class PageTest {
         browser.await(".contacts a", "Private");
         browser.await(".composer input").sendKeys("between us", Keys.ENTER);
         browser.await(".message.is-own", "between us");
-        StringBuilder inbox = new StringBuilder(); // the command prints each message once
-        await().atMost(Fileswarm.TIMEOUT)
-                .untilAsserted(() -> assertThat(
-                                inbox.append(paula.run("inbox").expect(0).out()))
-                        .contains("pete: got it", "pete (private): between us"));
+        String inbox = paula.awaitInbox("pete: got it");
+if (!inbox.contains("pete (private): between us")) paula.awaitInbox("pete (private): between us");
 
         browser.reload();
         browser.await(".message", "have you <i>seen</i> it?");

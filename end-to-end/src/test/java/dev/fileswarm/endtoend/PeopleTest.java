@@ -97,11 +97,7 @@ class PeopleTest {
 
         // Delivery is asynchronous, and keeps a sender's order: after this message, no earlier one can arrive.
         shell.type("broadcast goodbye");
-        StringBuilder inbox = new StringBuilder();
-        await().atMost(Fileswarm.TIMEOUT).untilAsserted(() -> {
-            inbox.append(network.home("ben").run("inbox").expect(0).out());
-            assertThat(inbox).contains("anna to all: goodbye");
-        });
+        String inbox = network.home("ben").awaitInbox("anna to all: goodbye");
         assertThat(inbox).contains("anna to all: hello all of you").doesNotContain("hello again");
     }
 

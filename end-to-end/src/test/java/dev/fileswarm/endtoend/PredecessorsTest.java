@@ -326,11 +326,7 @@ class PredecessorsTest {
         } finally {
             alma.run("limit", "--up", "off").expect(0);
         }
-        StringBuilder news = new StringBuilder(); // the command prints each notice once
-        await().atMost(Fileswarm.TIMEOUT).untilAsserted(() -> {
-            news.append(alma.run("inbox", "--all").expect(0).out());
-            assertThat(news).contains("ivo was given");
-        });
+        String news = alma.awaitInbox("ivo was given", "--all");
         assertThat(news).containsPattern("ivo was given .* of slowly.bin .*: the receiver stopped the download");
         ivo.run("get", "slowly.bin", "--into", into.toString()).expect(0);
         assertThat(Files.mismatch(big, into.resolve("slowly.bin"))).isEqualTo(-1);

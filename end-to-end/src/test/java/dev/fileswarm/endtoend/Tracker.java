@@ -53,10 +53,12 @@ final class Tracker implements AutoCloseable {
         return running;
     }
 
-    /** Frees all names. The members' artifacts, holdings and subscriptions go with them. */
+    String operatorToken() { return running.await("operator +token ([^ ,]+)").group(1); }
+
+/** Frees all names. The members' artifacts, holdings and subscriptions go with them. */
     void removeMembers() {
         RestPeer operator =
-                new RestPeer(url, "", running.await("operator +token ([^ ,]+)").group(1));
+                new RestPeer(url, "", operatorToken());
         for (JsonNode member : operator.send("GET", "/peers?limit=1000", null).required("items"))
             operator.send("DELETE", "/peers/" + member.required("name").asString(), null);
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,6 +35,13 @@ public final class AgentHomes {
     public FakeTracker tracker() {
         return tracker;
     }
+
+/** Runs {@code inbox}, which prints each message once, until it has printed the text. Returns all that it has printed. */
+public static String awaitInbox(CommandLineRunner user, String text) {
+StringBuilder inbox = new StringBuilder();
+await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(inbox.append(user.run("inbox").out())).contains(text));
+return inbox.toString().strip();
+}
 
     /** A home whose agent is online. */
     public CommandLineRunner online(String name) throws IOException {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.people;
 
+import dev.fileswarm.agent.cli.AgentHomes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -52,7 +53,7 @@ class PeopleCommandsTest {
         CommandLineRunner.Ran sent = anna.run("message", "bob", "no", "--quotes", "-q", "needed");
         assertThat(sent.err()).isEmpty();
         assertThat(sent.out()).isEqualTo("sent to bob\n");
-        assertThat(inbox(bob, "anna: ")).endsWith("anna: no --quotes -q needed");
+        assertThat(AgentHomes.awaitInbox(bob, "anna: ")).endsWith("anna: no --quotes -q needed");
     }
 
     @Test
@@ -70,7 +71,7 @@ class PeopleCommandsTest {
         bob.run("message", "anna", "not", "lost");
         while (anna.runOntoFullDisk("inbox", option).status() == 0) Thread.sleep(20); // it is on its way
 
-        assertThat(inbox(anna, "not lost")).contains("bob: not lost");
+        assertThat(AgentHomes.awaitInbox(anna, "not lost")).contains("bob: not lost");
     }
 
     @Test
@@ -87,7 +88,7 @@ class PeopleCommandsTest {
         assertThat(annaAgain().onTerminal().run("message", "bob", "there?").out())
                 .isEqualTo("sent to bob\n");
         assertThat(anna.run("message", "erik", "hi").out()).isEqualTo("sent to erik\n");
-        inbox(bob, "there?");
+        AgentHomes.awaitInbox(bob, "there?");
     }
 
     @Test
@@ -95,10 +96,10 @@ class PeopleCommandsTest {
         anna.run("private", "start", "bob");
         for (String command : List.of("message bob -", "broadcast -", "private bob -", "private say bob -")) {
             annaAgain().typing("hi by " + command + "\n").run(command.split(" "));
-            inbox(bob, ": hi by " + command + "\n");
+            AgentHomes.awaitInbox(bob, ": hi by " + command + "\n");
         }
         anna.run("private", "stop", "bob");
-        inbox(bob, "closed");
+        AgentHomes.awaitInbox(bob, "closed");
         fails(annaAgain().typing("\n").run("message", "bob", "-"), 2, "is empty");
         fails(annaAgain().typing("x".repeat(20_000)).run("message", "bob", "-"), 2, "too long");
     }
@@ -107,7 +108,7 @@ class PeopleCommandsTest {
     void in_the_shell_a_dash_is_text() {
         annaAgain().typing("message bob -\nbroadcast -\nmessage bob next\n").run("shell");
 
-        assertThat(inbox(bob, "anna: next").lines())
+        assertThat(AgentHomes.awaitInbox(bob, "anna: next").lines())
                 .filteredOn(line -> line.endsWith(": -"))
                 .hasSize(2);
     }
@@ -143,7 +144,7 @@ class PeopleCommandsTest {
         fails(anna.run("private", "start", "bob"), 1, "already open");
         assertThat(anna.run("private", "say", "bob", "only", "you").status()).isZero();
         assertThat(anna.run("private", "bob", "and", "so", "on").status()).isZero();
-        assertThat(inbox(bob, "and so on")).contains("anna has opened a private link", "anna (private): only you");
+        assertThat(AgentHomes.awaitInbox(bob, "and so on")).contains("anna has opened a private link", "anna (private): only you");
         assertThat(anna.run("private", "stop", "bob").status()).isZero();
         fails(anna.run("private", "say", "bob", "x"), 3, "no private link");
         fails(anna.run("private", "start", "carol"), 5, "peer-offline");
@@ -202,14 +203,7 @@ class PeopleCommandsTest {
         return runner;
     }
 
-    /** Reads the inbox until something is there. */
-    private static String inbox(CommandLineRunner whose, String awaited) {
-        StringBuilder read = new StringBuilder();
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(
-                        () -> assertThat(read.append(whose.run("inbox").out())).contains(awaited));
-        return read.toString().strip();
-    }
+    
 
     private static void fails(CommandLineRunner.Ran ran, int status, String said) {
         assertThat(ran.status()).as(ran.err()).isEqualTo(status);

@@ -66,9 +66,7 @@ class PrivateOffersTest {
         write("50%.txt", "second");
 
         homes.start(dora, "dora");
-        await().until(() -> dora.run("inbox")
-                .out()
-                .contains("anna: shared a file with you: fileswarm get anna/50_.txt -o 50%.txt"));
+        AgentHomes.awaitInbox(dora, "anna: shared a file with you: fileswarm get anna/50_.txt -o 50%.txt");
         succeed(dora, "get", "anna/50_.txt", "-o", "50%.txt");
         assertThat(dora.home().resolveSibling("50%.txt")).hasContent("first");
         assertThat(ben.run("get", "anna/50_.txt", "--give-up-after", "1s").status())

@@ -240,10 +240,8 @@ class SharingCommandsTest {
 
         file("site/page", "second");
         AgentHomes.succeed(anna, "get", "dora/site", "--background"); // the upload notices the change
-        StringBuilder inbox = new StringBuilder();
-        await().until(() -> !inbox.append(terminal.run("inbox").out()).isEmpty());
-
-        assertThat(inbox).contains("dora/site:v1 has changed at \"page\" (only its unchanged files");
+        
+AgentHomes.awaitInbox(terminal, "dora/site:v1 has changed at \"page\" (only its unchanged files");
         assertThat(terminal.run("shares").out()).contains("dora/site:v1  changed");
         assertThat(terminal.run("shares").err()).contains("files of dora/site:v1 are no longer served");
         assertThat(dora.run("shares").out()).contains("dora/site:v1  pushed");
