@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Effect;
+import dev.fileswarm.agent.tracker.http.Delivery;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.agent.tracker.artifact.RemovedVersions;
@@ -205,15 +207,26 @@ public final class ArtifactClient {
                 version.attributes(),
                 version.signature(),
                 new TagBody(tag.name(), tag.counter(), tag.attributes(), tag.signature()));
-        tracker.post(path(version.owner(), version.name()) + "/versions", body, VERSION);
-    }
+        Delivery delivery = new Delivery(new Query(path(version.owner(), version.name()) + "/versions").causing(moveOf(tag)));
+try {
+tracker.deliver("POST", delivery, body, ExpectedBody.of(VERSION));
+// A repeat succeeds if the version is stored, even if the lost answer said that another tag had taken the counter.
+if (delivery.isInDoubt() && !hasReached(tag)) moveTag(tag);
+} catch (TrackerException e) { if (!(e instanceof TrackerProblemException problem && problem.is(ProblemCode.VERSION_CONFLICT))) throw delivery.failed(e);
+e.markKnown(); // the repeat of a publish that had succeeded would not conflict
+throw e; }
+}
+
+private boolean hasReached(SignedTag move) throws TrackerException {
+return tags(move.version().owner(), move.version().name()).stream().anyMatch(tag -> tag.name().equals(move.name()) && tag.counter() >= move.counter());
+}
 
     /** Moves a tag to a stored version. Fails with {@link ProblemCode#VERSION_CONFLICT} if the counter has been used. */
     public void moveTag(SignedTag tag) throws TrackerException {
         SignedVersion version = tag.version();
         tracker.send(
                 "PUT",
-                tagPath(version.owner(), version.name(), tag.name()),
+                tagPath(version.owner(), version.name(), tag.name()).causing(moveOf(tag)),
                 new MoveBody(version.number(), tag.counter(), tag.attributes(), tag.signature()),
                 ExpectedBody.of(TAG));
     }
@@ -227,18 +240,18 @@ public final class ArtifactClient {
     }
 
     public void removeTag(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        tracker.delete(tagPath(owner, name, tag.name()), ProblemCode.TAG_NOT_FOUND);
+        tracker.delete(tagPath(owner, name, tag.name()).causing(onVersions(owner, name, "the tag was removed")), ProblemCode.TAG_NOT_FOUND);
     }
 
     /** Removes a version. Without {@code untag}, fails with {@link ProblemCode#VERSION_TAGGED} if a tag points to it. */
     public void removeVersion(PeerName owner, ArtifactName name, long number, boolean untag) throws TrackerException {
         tracker.delete(
-                new Query(path(owner, name) + "/versions/" + number).with("untag", untag),
+                new Query(path(owner, name) + "/versions/" + number).with("untag", untag).causing(onVersions(owner, name, "v" + number + " was removed")),
                 ProblemCode.VERSION_NOT_FOUND);
     }
 
     public void remove(PeerName owner, ArtifactName name) throws TrackerException {
-        tracker.delete(new Query(path(owner, name)), ProblemCode.ARTIFACT_NOT_FOUND);
+        tracker.delete(new Query(path(owner, name)).causing(onVersions(owner, name, "the artifact was removed")), ProblemCode.ARTIFACT_NOT_FOUND);
     }
 
     /** The artifact's list of writers; empty if its owner has signed none. */
@@ -255,7 +268,7 @@ public final class ArtifactClient {
     public void setWriters(SignedWriters list) throws TrackerException {
         tracker.send(
                 "PUT",
-                new Query(path(list.owner(), list.name()) + "/writers"),
+                new Query(path(list.owner(), list.name()) + "/writers").causing(Effect.shownBy("the writers were changed", "writers", list.owner() + "/" + list.name())),
                 new WritersBody(list.counter(), list.writers(), list.signature()),
                 ExpectedBody.of(WRITERS));
     }
@@ -273,7 +286,7 @@ public final class ArtifactClient {
             throws TrackerException {
         tracker.send(
                 isDisabled ? "PUT" : "DELETE",
-                new Query(path(owner, name) + "/writers/" + Query.segment(writer) + "/disabled"),
+                new Query(path(owner, name) + "/writers/" + Query.segment(writer) + "/disabled").causing(Effect.safeToRepeat("the writer is disabled")),
                 null);
     }
 
@@ -300,23 +313,24 @@ public final class ArtifactClient {
     }
 
     public ReaderList setReaders(PeerName owner, ArtifactName name, List<String> readers) throws TrackerException {
-        return readerList("PUT", path(owner, name) + "/readers", Map.of("readers", readers));
+        return changeReaders("PUT", owner, name, "/readers", Map.of("readers", readers));
     }
 
     public ReaderList addReader(PeerName owner, ArtifactName name, String reader) throws TrackerException {
-        return readerList("PUT", path(owner, name) + "/readers/" + Query.segment(reader), null);
+        return changeReaders("PUT", owner, name, "/readers/" + Query.segment(reader), null);
     }
 
     public ReaderList removeReader(PeerName owner, ArtifactName name, String reader) throws TrackerException {
-        return readerList("DELETE", path(owner, name) + "/readers/" + Query.segment(reader), null);
+        return changeReaders("DELETE", owner, name, "/readers/" + Query.segment(reader), null);
     }
 
     public ReaderList confirmReaders(PeerName owner, ArtifactName name) throws TrackerException {
-        return readerList("POST", path(owner, name) + "/reader-confirmations", null);
+        return changeReaders("POST", owner, name, "/reader-confirmations", null);
     }
 
-    private ReaderList readerList(String method, String path, @Nullable Object body) throws TrackerException {
-        return tracker.call(method, new Query(path), body, Json.type(ReaderList.class));
+    private ReaderList changeReaders(String method, PeerName owner, ArtifactName name, String route, @Nullable Object body) throws TrackerException {
+        Effect effect = Effect.shownBy("the readers were changed", "readers", owner + "/" + name);
+return tracker.call(method, new Query(path(owner, name) + route).causing(effect), body, Json.type(ReaderList.class));
     }
 
     /** A new grant for this machine; empty if it is not a reader. */
@@ -330,7 +344,17 @@ public final class ArtifactClient {
         }
     }
 
-    private static Query tagPath(PeerName owner, ArtifactName name, String tag) {
+    private static Effect moveOf(SignedTag tag) {
+SignedVersion version = tag.version();
+Reference target = new Reference(version.owner(), version.name(), new Reference.Version(version.number()));
+return onVersions(version.owner(), version.name(), tag.name() + " has moved to " + target);
+}
+
+private static Effect onVersions(PeerName owner, ArtifactName name, String outcome) {
+return Effect.shownBy(outcome, "versions", owner + "/" + name);
+}
+
+private static Query tagPath(PeerName owner, ArtifactName name, String tag) {
         return new Query(path(owner, name) + "/tags/" + Query.segment(tag));
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.Answers;
 import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
@@ -64,11 +65,13 @@ public final class MemberClient {
     }
 
     public Invitation.Issued invite(Invitation.Terms terms) throws TrackerException {
-        return tracker.post("/invitations", terms, Json.type(Invitation.Issued.class));
+        Effect effect = Effect.shownBy("an invitation was created, whose link is lost", "admin invitations");
+return tracker.call("POST", new Query("/invitations").causing(effect.atMostOnce()), terms, Json.type(Invitation.Issued.class));
     }
 
     public Invitation.Issued replaceStandingInvitation() throws TrackerException {
-        return tracker.post("/standing-invitation", null, Json.type(Invitation.Issued.class));
+        Effect effect = Effect.safeToRepeat("the standing join link was replaced");
+return tracker.call("POST", new Query("/standing-invitation").causing(effect.atMostOnce()), null, Json.type(Invitation.Issued.class));
     }
 
     public List<Invitation> invitations() throws TrackerException {
@@ -78,7 +81,7 @@ public final class MemberClient {
     /** Revokes the invitation with this id, or {@code standing}. */
     public Invitation revoke(String id) throws TrackerException {
         return tracker.call(
-                "DELETE", new Query("/invitations/" + Query.segment(id)), null, Json.type(Invitation.class));
+                "DELETE", new Query("/invitations/" + Query.segment(id)).causing(Effect.safeToRepeat("the invitation was revoked")), null, Json.type(Invitation.class));
     }
 
     /** Lists members by name. The filter holds query parameters. */
@@ -93,7 +96,7 @@ public final class MemberClient {
     public void setInGroup(PeerName name, String group, boolean isInGroup) throws TrackerException {
         tracker.send(
                 isInGroup ? "PUT" : "DELETE",
-                new Query("/members/" + Query.segment(name) + "/groups/" + Query.segment(group)),
+                new Query("/members/" + Query.segment(name) + "/groups/" + Query.segment(group)).causing(Effect.safeToRepeat("the groups of " + name + " were changed")),
                 null);
     }
 
@@ -105,7 +108,7 @@ public final class MemberClient {
     }
 
     public void setBanned(PeerName name, boolean isBanned) throws TrackerException {
-        tracker.send(isBanned ? "PUT" : "DELETE", new Query("/bans/" + Query.segment(name)), null);
+        tracker.send(isBanned ? "PUT" : "DELETE", new Query("/bans/" + Query.segment(name)).causing(Effect.safeToRepeat(name + " is banned")), null);
     }
 
     /** Lists the newest entries first. The filter holds query parameters. */

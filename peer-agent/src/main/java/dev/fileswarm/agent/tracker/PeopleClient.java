@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Effect;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
@@ -29,6 +31,7 @@ public final class PeopleClient {
     private static final JavaType BLOCK = Json.type(Block.class);
     private static final JavaType BLOCKS = Json.type(Page.class, Block.class);
     private static final JavaType INTRODUCTION = Json.type(Introduction.class);
+private static final Effect SENT = Effect.of("the message was sent", Advice.of("ask a recipient, or send it again, so that it may arrive twice"));
 
     private final TrackerClient tracker;
 
@@ -46,14 +49,13 @@ public final class PeopleClient {
     public void send(String id, PeerName to, String text) throws TrackerException {
         tracker.send(
                 "POST",
-                new Query("/messages"),
-                Map.of("id", id, "to", to, "text", text),
+                new Query("/messages").causing(SENT), Map.of("id", id, "to", to, "text", text),
                 ExpectedBody.withField("sentAt"));
     }
 
     /** Sends to everybody online. @param id as of {@link #send} */
     public BroadcastAnswer broadcast(String id, String text) throws TrackerException {
-        return tracker.post("/broadcasts", Map.of("id", id, "text", text), BROADCAST);
+        return tracker.call("POST", new Query("/broadcasts").causing(SENT), Map.of("id", id, "text", text), BROADCAST);
     }
 
     /** What waits for this peer, oldest first. */
@@ -72,14 +74,16 @@ public final class PeopleClient {
     }
 
     public Block block(PeerName name) throws TrackerException {
-        return tracker.put("/blocks/" + Query.segment(name), BLOCK);
+        return tracker.call("PUT", blockChange(name), null, BLOCK);
     }
 
     public void unblock(PeerName name) throws TrackerException {
-        tracker.delete(new Query("/blocks/" + Query.segment(name)), ProblemCode.NOT_BLOCKED);
+        tracker.delete(blockChange(name), ProblemCode.NOT_BLOCKED);
     }
 
-    /** Where a peer online can be reached; it is told that this one asked. */
+    private static Query blockChange(PeerName name) { return new Query("/blocks/" + Query.segment(name)).causing(Effect.shownBy(name + " is blocked", "blocks")); }
+
+/** Where a peer online can be reached; it is told that this one asked. */
     public PeerInfo introduce(PeerName to) throws TrackerException {
         Introduction introduction = tracker.post("/introductions", Map.of("to", to), INTRODUCTION);
         return introduction.peer();

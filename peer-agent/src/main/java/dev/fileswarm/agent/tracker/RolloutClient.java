@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.artifact.Archive;
 import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
@@ -101,13 +102,18 @@ public final class RolloutClient {
 
     /** Makes failed subscribers try again, and resumes a halted rollout. */
     public Rollout retry(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        return tracker.post(path(owner, name, tag) + "/retry", null, ROLLOUT);
+        return control(owner, name, tag, "/retry", "the rollout was retried");
     }
 
     /** Ends a pause or a soak. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
     public Rollout promote(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        return tracker.post(path(owner, name, tag) + "/promote", null, ROLLOUT);
-    }
+        return control(owner, name, tag, "/promote", "the rollout was promoted"); }
+
+/** These requests name no move or attempt, so a repeat could resume a later halt or end the next version's pause. */
+private Rollout control(PeerName owner, ArtifactName name, Reference.Tag tag, String route, String outcome) throws TrackerException {
+Effect effect = Effect.shownBy(outcome, "rollout status", new Reference(owner, name, tag).toString());
+return tracker.call("POST", new Query(path(owner, name, tag) + route).causing(effect.atMostOnce()), null, ROLLOUT);
+}
 
     /** Whether a machine of the group follows the tag, which need not exist. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
     public boolean hasSubscriberIn(String group, PeerName owner, ArtifactName name, Reference.Tag tag)

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
@@ -70,7 +71,7 @@ public final class SuccessionClient {
     }
 
     public Review review(String invitation) throws TrackerException {
-        return tracker.postAsNobody("/succession-reviews", Map.of("joinSecret", invitation), Json.type(Review.class));
+        return tracker.postAsNobody(new Query("/succession-reviews"), Map.of("joinSecret", invitation), Json.type(Review.class));
     }
 
     /** Replaces the owner's key. Fails with {@link ProblemCode#VERSION_CONFLICT} if the review's state is outdated. */
@@ -83,7 +84,8 @@ public final class SuccessionClient {
                 change.signature(),
                 change.formerSignature(),
                 state);
-        tracker.postAsNobody(path(change.owner()), body, Json.type(SignedSuccession.class));
+        Effect effect = Effect.safeToRepeat("the key of " + change.owner() + " was replaced");
+tracker.postAsNobody(new Query(path(change.owner())).causing(effect), body, Json.type(SignedSuccession.class));
     }
 
     private static String path(PeerName owner) {

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.Effect;
+import dev.fileswarm.agent.tracker.http.Delivery;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.tracker.http.Answers;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
@@ -44,8 +46,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JavaType;
 
 /**
- * The tracker's REST interface, one method an operation. A call that gets no answer is made again, which is safe: every
- * operation may arrive twice.
+ * The tracker's REST interface, one method an operation. A call that gets no answer is made again, unless its
+ * {@link Effect} forbids that.
  *
  * <p>Thread-safe. Calls wait for the network; whoever must not wait calls from a thread of their own.
  */
@@ -181,7 +183,7 @@ public final class TrackerClient implements AutoCloseable {
     public List<String> trackersWithout(TrackerFeature feature) throws TrackerException {
         Query query = new Query("/tracker");
         List<String> urls = new ArrayList<>();
-        for (TrackerHttp.Answer answer : http.getFromEach(query.toString(), ExpectedBody.of(INFO))) {
+        for (TrackerHttp.Answer answer : http.getFromEach(query, ExpectedBody.of(INFO))) {
             TrackerInfo info = Answers.read(Answers.requireOk(answer), INFO);
             if (!feature.isIn(info.features())) urls.add(answer.from().url());
         }
@@ -189,21 +191,21 @@ public final class TrackerClient implements AutoCloseable {
     }
 
     Challenge challenge(Purpose purpose, PeerName name) throws TrackerException {
-        return postAsNobody("/challenges", Map.of("purpose", purpose, "name", name.value()), CHALLENGE);
+        return postAsNobody(new Query("/challenges"), Map.of("purpose", purpose, "name", name.value()), CHALLENGE);
     }
 
     Session register(RegisterBody body) throws TrackerException {
-        return postAsNobody("/peers", body, SESSION);
+        return postAsNobody(new Query("/peers").causing(Effect.safeToRepeat("the name was registered")), body, SESSION);
     }
 
     Session signIn(SignInBody body) throws TrackerException {
-        return postAsNobody("/sessions", body, SESSION);
+        return postAsNobody(new Query("/sessions"), body, SESSION);
     }
 
     /** Ends the lease and the token in use. Repeating it does no harm. */
     public void signOut() throws TrackerException {
         try {
-            send("DELETE", new Query("/sessions/current"), null);
+            send("DELETE", new Query("/sessions/current").causing(Effect.safeToRepeat("you were signed out")), null);
         } catch (TrackerProblemException e) {
             if (!e.isTokenEnded()) throw e; // already signed out
         }
@@ -249,7 +251,7 @@ public final class TrackerClient implements AutoCloseable {
 
     /** Changes where this peer can be reached; null leaves a value as it is. */
     public PeerInfo update(PeerName self, Integer tcpPort, Integer udpPort, String host) throws TrackerException {
-        return call("PATCH", peerPath(self), new UpdateBody(tcpPort, udpPort, host), PEER);
+        return call("PATCH", peerPath(self).causing(Effect.safeToRepeat("the address was changed")), new UpdateBody(tcpPort, udpPort, host), PEER);
     }
 
     /**
@@ -281,7 +283,7 @@ public final class TrackerClient implements AutoCloseable {
 
     /** Gives a name up: this peer's own, or any for an operator. */
     public void deregister(PeerName name) throws TrackerException {
-        delete(peerPath(name), ProblemCode.UNKNOWN_PEER);
+        delete(peerPath(name).causing(Effect.safeToRepeat(name + " was removed")), ProblemCode.UNKNOWN_PEER);
     }
 
     /** Who is banned, by name. */
@@ -369,17 +371,13 @@ public final class TrackerClient implements AutoCloseable {
         return call("POST", new Query(path), body, type);
     }
 
-    <T> T put(String path, JavaType type) throws TrackerException {
-        return call("PUT", new Query(path), null, type);
-    }
+    
 
     /** Deletes; when the request had to be sent again, it is no fault that the thing is gone already. */
     void delete(Query query, String goneCode) throws TrackerException {
-        TrackerHttp.Answer answer = answer("DELETE", query, null, ExpectedBody.NONE);
-        try {
-            Answers.requireOk(answer);
-        } catch (TrackerProblemException e) {
-            if (!(answer.isRepeat() && e.is(goneCode))) throw e;
+        Delivery delivery = new Delivery(query);
+try { deliver("DELETE", delivery, null, ExpectedBody.NONE); } catch (TrackerProblemException e) {
+if (!(delivery.isInDoubt() && e.is(goneCode))) throw e;
         }
     }
 
@@ -393,26 +391,28 @@ public final class TrackerClient implements AutoCloseable {
     }
 
     TrackerHttp.Answer send(String method, Query query, Object body, ExpectedBody expected) throws TrackerException {
-        return Answers.requireOk(answer(method, query, body == null ? null : Json.write(body), expected));
-    }
+        if (!query.isRepeatable()) info(); // so that its only try goes to a working tracker, over a live connection
+return deliver(method, new Delivery(query), body, expected);
+}
 
-    private TrackerHttp.Answer answer(String method, Query query, byte[] json, ExpectedBody expected)
-            throws TrackerException {
-        String used = token;
-        TrackerHttp.Answer answer = http.send(method, query.toString(), json, used, expected);
-        boolean isRenewed = answer.status() == TrackerProblemException.UNAUTHORIZED
-                && !Answers.isForeign(answer)
-                && renewal.await(used);
-        return isRenewed ? http.send(method, query.toString(), json, token, expected) : answer;
-    }
+TrackerHttp.Answer deliver(String method, Delivery delivery, Object body, ExpectedBody expected) throws TrackerException {
+byte[] json = body == null ? null : Json.write(body);
+String used = token;
+try {
+TrackerHttp.Answer answer = http.send(method, delivery, json, used, expected);
+boolean isRenewed = answer.status() == TrackerProblemException.UNAUTHORIZED && !Answers.isForeign(answer) && renewal.await(used);
+return Answers.requireOk(isRenewed ? http.send(method, delivery, json, token, expected) : answer);
+} catch (TrackerException e) { throw delivery.failed(e); }
+}
 
     /** What leads to a token needs none, and a former one would be refused. */
-    <T> T postAsNobody(String path, Object body, JavaType type) throws TrackerException {
-        return Answers.read(
-                Answers.requireOk(
-                        http.send("POST", new Query(path).toString(), Json.write(body), null, ExpectedBody.of(type))),
-                type);
-    }
+    <T> T postAsNobody(Query query, Object body, JavaType type) throws TrackerException {
+Delivery delivery = new Delivery(query);
+try {
+TrackerHttp.Answer answer = http.send("POST", delivery, Json.write(body), null, ExpectedBody.of(type));
+return Answers.read(Answers.requireOk(answer), type);
+} catch (TrackerException e) { throw delivery.failed(e); }
+}
 
     private static Query peerPath(PeerName name) {
         return new Query("/peers/" + Query.segment(name));

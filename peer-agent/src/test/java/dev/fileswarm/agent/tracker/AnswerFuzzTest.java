@@ -117,6 +117,6 @@ class AnswerFuzzTest {
     }
 
     private static TrackerHttp.Answer answer(int status, byte[] body) {
-        return new TrackerHttp.Answer(FROM, status, body, 0, false, ExpectedBody.NONE, Optional.empty());
+        return new TrackerHttp.Answer(FROM, status, body, 0, ExpectedBody.NONE, Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.process;
 
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -103,7 +104,10 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(status, code, message, why, whatToTry, null);
     }
 
-    public CommandFailure withAdvice(Advice advice) {
+    /** Adds that the command may have had its effect, and how to check. */
+public CommandFailure leavingUnknown(Effect effect) { return reworded(effect.unknownAfter(getMessage()), why, effect.check()); }
+
+public CommandFailure withAdvice(Advice advice) {
         return reworded(getMessage(), why, advice);
     }
 

@@ -81,7 +81,7 @@ final class Publisher {
             try {
                 return new Attempt(artifact, move, listener.isConditional()).publish(draft, listener);
             } catch (TrackerProblemException e) {
-                if (e.status() < 500) listener.refused();
+                if (e.unknownEffect().isEmpty()) listener.refused();
                 throw e;
             }
         });
@@ -281,7 +281,9 @@ final class Publisher {
             try {
                 return change.run();
             } catch (TrackerProblemException e) {
-                if (!e.is(ProblemCode.VERSION_CONFLICT) || attempt == MAX_ATTEMPTS) throw e;
+                // After a lost answer, the move may have been made. Signing it again would undo the one that followed it.
+if (e.unknownEffect().isPresent()) throw e;
+if (!e.is(ProblemCode.VERSION_CONFLICT) || attempt == MAX_ATTEMPTS) throw e;
             }
         }
     }

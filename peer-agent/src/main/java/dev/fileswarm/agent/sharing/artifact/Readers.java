@@ -128,16 +128,20 @@ public final class Readers implements ReadersService {
             TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
             ReaderList former = read(owner, name).orElse(null);
             ReaderList list = edit.run(owner, name);
-            read(owner, name); // records the new state
-            grants.renew(new Reference(owner, name, Reference.Tag.LATEST));
-            return new Change(
-                    list,
-                    former,
-                    former == null && tracker.artifacts().sequence(owner, name).lastNumber() > 0);
+try {
+read(owner, name); // records the new state
+grants.renew(new Reference(owner, name, Reference.Tag.LATEST));
+return new Change(list, former, former == null && tracker.artifacts().sequence(owner, name).lastNumber() > 0);
+} catch (TrackerException e) { throw afterChange(TrackerProblems.of(e)); }
         });
     }
 
-    private <T> T call(Reference artifact, Call<T> call) throws AgentException {
+    /** Adds to the failure of a later step that the new readers apply. */
+public static AgentException afterChange(AgentException failure) {
+return failure.reworded("the readers are set, but the next step failed: " + failure.getMessage(), failure.advice());
+}
+
+private <T> T call(Reference artifact, Call<T> call) throws AgentException {
         return TrackerProblems.explaining(
                 () -> call.run(Objects.requireNonNullElse(artifact.owner(), self), artifact.name()));
     }

@@ -65,12 +65,7 @@ public final class ConnectFailures {
                 + answer.demand().map(demand -> ": " + demand.what()).orElse("");
     }
 
-    /** Whether the connection failed before a request could have been sent. */
-    static boolean isBeforeSending(IOException failure) {
-        return failure instanceof ConnectException
-                || failure instanceof UnknownHostException
-                || failure instanceof NoRouteToHostException;
-    }
+    
 
     static boolean isTimeOut(IOException failure) {
         return failure instanceof InterruptedIOException

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker.http;
 
+import java.util.Optional;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
@@ -7,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 public final class Query {
     private final StringBuilder text;
     private char separator = '?';
+private Effect effect;
 
     public Query(String path) {
         text = new StringBuilder("/api/v1").append(path);
@@ -19,7 +21,15 @@ public final class Query {
         return this;
     }
 
-    /** Makes foreign text one segment of a path. */
+    /** Declares what the request changes. */
+public Query causing(Effect newEffect) { effect = newEffect; return this; }
+
+public Optional<Effect> effect() { return Optional.ofNullable(effect); }
+
+/** Whether the request may arrive twice. */
+public boolean isRepeatable() { return effect == null || effect.isRepeatable(); }
+
+/** Makes foreign text one segment of a path. */
     public static String segment(Object value) {
         return encode(value.toString());
     }

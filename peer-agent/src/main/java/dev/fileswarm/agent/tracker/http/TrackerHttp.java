@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker.http;
 
+import okio.BufferedSink;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import okio.BufferedSource;
 
 /**
  * Sends requests to the first tracker that answers, and remembers which one that was. A request that got no answer is sent
- * again, to each address in turn, as often as the policy says; whoever calls must make sure that it may arrive twice.
+ * again, to each address in turn, as often as the policy says, unless its {@link Effect} forbids that.
  *
  * <p>Thread-safe. Calls wait; interrupting the thread ends them.
  */
@@ -86,16 +87,13 @@ public final class TrackerHttp implements AutoCloseable {
         return addresses.get(at).url();
     }
 
-    /**
-     * @param isRepeat whether an earlier sending of the same request may have reached a tracker
-     * @param retryAfterMillis 0 where the tracker named no time
-     */
+    /** @param retryAfterMillis 0 where the tracker named no time */
     public record Answer(
             TrackerAddress from,
             int status,
             byte[] body,
             long retryAfterMillis,
-            boolean isRepeat,
+            
             ExpectedBody expected,
             Optional<ProxyDemand> demand) {
         boolean isSuccess() {
@@ -116,26 +114,25 @@ public final class TrackerHttp implements AutoCloseable {
     }
 
     /** @param body null for none; @param token null for none */
-    public Answer send(String method, String path, byte[] body, String token, ExpectedBody expected)
+    public Answer send(String method, Delivery delivery, byte[] body, String token, ExpectedBody expected)
             throws TrackerException {
         List<TrackerAddress> asked = addresses;
         Map<TrackerAddress, TrackerUnreachableException.Attempt> failures = new HashMap<>();
         Answer unavailable = null;
         TrackerUntrustedException untrusted = null;
         IOException last = null;
-        boolean mayHaveArrived = false;
         for (int attempt = 1; attempt <= policy.tries(); attempt++) {
             for (int i = 0; i < asked.size(); i++) {
                 int at = (preferred + i) % asked.size();
                 TrackerAddress address = asked.get(at);
                 try {
-                    Answer answer = once(address, method, path, body, token, mayHaveArrived, expected);
+                    Answer answer = once(address, method, delivery, body, token, expected);
                     if (!Answers.isOutage(answer) && !isWorthWaitingFor(answer)) {
                         if (asked == addresses) preferred = at;
                         return answer;
                     }
                     unavailable = moreTelling(unavailable, answer);
-                    mayHaveArrived = true;
+                    if (!delivery.maySendAgain()) return answer;
                     failures.put(address, ConnectFailures.unavailable(answer));
                     // Another tracker would have to count as well: it is this peer that must slow down.
                     if (isWorthWaitingFor(answer)) break;
@@ -145,10 +142,9 @@ public final class TrackerHttp implements AutoCloseable {
                     throw e;
                 } catch (IOException e) {
                     last = e;
-                    mayHaveArrived |= !ConnectFailures.isBeforeSending(e);
                     failures.put(address, ConnectFailures.explain(address, e));
                 }
-                if (closed || Thread.currentThread().isInterrupted()) throw unreachable(asked, failures, last);
+                if (closed || !delivery.maySendAgain() || Thread.currentThread().isInterrupted()) throw unreachable(asked, failures, last);
             }
             if (untrusted != null && failures.isEmpty()) throw untrusted;
             if (attempt < policy.tries()) pause(asked, failures, attempt, last, unavailable);
@@ -164,17 +160,17 @@ public final class TrackerHttp implements AutoCloseable {
     }
 
     /** Sends an anonymous GET to each address once, and returns the answers. If none is available, it retries as {@link #send} does. */
-    public List<Answer> getFromEach(String path, ExpectedBody expected) throws TrackerException {
+    public List<Answer> getFromEach(Query query, ExpectedBody expected) throws TrackerException {
         List<Answer> answers = new ArrayList<>();
         for (TrackerAddress address : addresses) {
             try {
-                Answer answer = once(address, "GET", path, null, null, false, expected);
+                Answer answer = once(address, "GET", new Delivery(query), null, null, expected);
                 if (!Answers.isOutage(answer)) answers.add(answer);
             } catch (IOException e) {
                 // This tracker is down or untrusted. If all are, send reports why.
             }
         }
-        return answers.isEmpty() ? List.of(send("GET", path, null, null, expected)) : answers;
+        return answers.isEmpty() ? List.of(send("GET", new Delivery(query), null, null, expected)) : answers;
     }
 
     @Override
@@ -189,23 +185,22 @@ public final class TrackerHttp implements AutoCloseable {
     private Answer once(
             TrackerAddress address,
             String method,
-            String path,
-            byte[] body,
-            String token,
-            boolean isRepeat,
+            Delivery delivery, byte[] body, String token,
             ExpectedBody expected)
             throws IOException {
         boolean needsBody = method.equals("POST") || method.equals("PATCH") || method.equals("PUT");
         RequestBody sent = body != null ? RequestBody.create(body, JSON) : needsBody ? RequestBody.EMPTY : null;
+if (!delivery.query().isRepeatable()) sent = new OneShotBody(sent);
         Request.Builder request = new Request.Builder()
-                .url(address.url() + path)
+                .url(address.url() + delivery.query())
                 .header("Accept", "application/json, application/problem+json")
                 .method(method, sent);
         if (token != null) request.header("Authorization", "Bearer " + token);
-        AtomicInteger sendings = new AtomicInteger();
-        request.tag(AtomicInteger.class, sendings);
+        request.tag(Delivery.class, delivery);
         try (Response response = execute(clients.get(address).newCall(request.build()))) {
-            return answer(address, response, isRepeat || sendings.get() > 1, expected);
+            Answer answer = answer(address, response, expected);
+delivery.answered(answer);
+return answer;
         } catch (IOException e) {
             failed(address, e);
             throw e;
@@ -228,29 +223,43 @@ public final class TrackerHttp implements AutoCloseable {
 
     /** The answer to a call of whoever else uses the {@link #client}. */
     public Answer answer(TrackerAddress address, Response response) throws IOException {
-        return answer(address, response, false, ExpectedBody.NONE);
+        return answer(address, response, ExpectedBody.NONE);
     }
 
-    private static Answer answer(TrackerAddress address, Response response, boolean isRepeat, ExpectedBody expected)
+    private static Answer answer(TrackerAddress address, Response response, ExpectedBody expected)
             throws IOException {
         return new Answer(
                 address,
                 response.code(),
                 bounded(address, response),
                 retryAfterMillis(response),
-                isRepeat,
                 expected,
                 ProxyDemand.of(response));
     }
 
     /** OkHttp itself repeats a request whose pooled connection turns out to be dead. */
     private static Response countSending(Interceptor.Chain chain) throws IOException {
-        AtomicInteger sendings = chain.request().tag(AtomicInteger.class);
-        if (sendings != null) sendings.incrementAndGet();
+        Delivery delivery = chain.request().tag(Delivery.class);
+if (delivery != null) delivery.sending();
         return chain.proceed(chain.request());
     }
 
-    /** OkHttp lets an InterruptedException through undeclared, as it waits for the first of several addresses of a host. */
+    /** Keeps OkHttp from repeating a request that it has begun to send. */
+private static final class OneShotBody extends RequestBody {
+private final RequestBody body;
+
+OneShotBody(RequestBody body) { this.body = body; }
+
+@Override public boolean isOneShot() { return true; }
+
+@Override public MediaType contentType() { return body.contentType(); }
+
+@Override public long contentLength() throws IOException { return body.contentLength(); }
+
+@Override public void writeTo(BufferedSink sink) throws IOException { body.writeTo(sink); }
+}
+
+/** OkHttp lets an InterruptedException through undeclared, as it waits for the first of several addresses of a host. */
     public static Response execute(Call call) throws IOException {
         try {
             return call.execute();

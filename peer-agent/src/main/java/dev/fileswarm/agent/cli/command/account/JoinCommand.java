@@ -123,7 +123,8 @@ public final class JoinCommand extends Command {
                 handover = keyChange.begin(tracker, info.trackerId(), parsed.secret(), name);
             else requireSecret(parsed, info);
         } catch (TrackerUnreachableException e) {
-            throw unreachable(parsed, e);
+            if (e.unknownEffect().isPresent()) throw e;
+throw unreachable(parsed, e);
         }
         boolean isSameCluster =
                 info.trackerId().equals(config().text("tracker-id").orElse(null));

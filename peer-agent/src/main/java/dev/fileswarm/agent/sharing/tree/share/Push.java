@@ -182,8 +182,7 @@ final class Push implements AutoCloseable {
         } catch (AgentException e) {
             if (pending == null) throw e;
             throw e.reworded(
-                    e.getMessage() + "; it is unknown whether " + target.tag() + " has moved to " + pending.reference()
-                            + ", and repeating the command is safe",
+                    e.getMessage() + "; repeating the command is safe",
                     e.advice());
         }
     }
