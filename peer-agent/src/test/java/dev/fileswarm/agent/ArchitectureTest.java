@@ -192,7 +192,7 @@ class ArchitectureTest {
                         ROOT + ".cli.warm..",
                         ROOT + ".fleet.attach..")
                 .and()
-                .doNotHaveFullyQualifiedName(ROOT + ".tracker.http.TrackerProxy$DirectSockets")
+                .doNotHaveFullyQualifiedName(ROOT + ".tracker.http.TrackerSockets")
                 .and()
                 .doNotHaveFullyQualifiedName(ROOT + ".fleet.serving.CheckRequest")
                 .and()

@@ -87,7 +87,7 @@ public final class TrackerClient implements AutoCloseable {
 
     public TrackerClient(
             List<TrackerAddress> addresses, TrackerProxy proxy, CallPolicy policy, RetryListener listener) {
-        this.usesProxy = !proxy.equals(TrackerProxy.DIRECT);
+        this.usesProxy = !proxy.isDirect();
         this.http = new TrackerHttp(addresses, proxy, policy, listener);
         this.events = new EventCalls(http, this);
     }

@@ -63,8 +63,11 @@ public final class Trackers {
                 isNamed ? List.of(named.split(",", -1)) : invocation.config().texts("trackers"));
     }
 
-    /** FILESWARM_PROXY, else the setting {@code proxy}, else none. */
-    public static TrackerProxy proxy(Invocation invocation) {
+    /** The route to the trackers, with the certificate authorities of the command's environment. */
+public static TrackerProxy proxy(Invocation invocation) { return chooseProxy(invocation).trusting(invocation.surroundings().environment()); }
+
+/** FILESWARM_PROXY, else the setting {@code proxy}, else none. */
+private static TrackerProxy chooseProxy(Invocation invocation) {
         String variable = invocation
                 .surroundings()
                 .environment()

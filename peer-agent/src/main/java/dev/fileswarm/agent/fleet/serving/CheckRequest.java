@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.fleet.serving;
 
+import dev.fileswarm.agent.base.tls.Authorities;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -47,8 +48,13 @@ final class CheckRequest {
     private final int port;
     private final Supplier<SSLSocketFactory> tls;
 
-    CheckRequest(URI url) {
-        this(url, () -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+    /** Loaded by the first HTTPS check. Only Java's default context presents the client certificate of its key store. */
+private static final class DefaultTls {
+static final SSLSocketFactory SOCKETS = System.getProperty("javax.net.ssl.keyStore") == null ? Authorities.of(System.getenv()).sockets() : (SSLSocketFactory) SSLSocketFactory.getDefault();
+}
+
+CheckRequest(URI url) {
+        this(url, () -> DefaultTls.SOCKETS);
     }
 
     CheckRequest(URI url, Supplier<SSLSocketFactory> tls) {

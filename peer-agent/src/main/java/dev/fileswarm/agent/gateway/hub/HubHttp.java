@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.hub;
 
+import dev.fileswarm.agent.base.tls.Authorities;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -44,7 +45,7 @@ final class HubHttp implements AutoCloseable {
                 .proxySelector(proxies)
                 .proxyAuthenticator(proxies::authenticate);
         CertificateBundle.configure(
-                builder, environment, List.of("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE"), ErrorCode.BAD_HUB_SETTING);
+                builder, environment, Authorities.VARIABLES, ErrorCode.BAD_HUB_SETTING);
         this.client = builder.build();
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.http;
 
+import dev.fileswarm.agent.base.tls.Authorities;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.BufferedInputStream;
@@ -24,7 +25,7 @@ public final class CertificateBundle {
 
     private CertificateBundle() {}
 
-    /** Leaves the client with Java's authorities if no variable is set. */
+    /** The first variable that is set replaces the default {@link Authorities}. */
     public static void configure(
             OkHttpClient.Builder client, Map<String, String> environment, List<String> variables, ErrorCode ifInvalid)
             throws AgentException {
@@ -32,7 +33,7 @@ public final class CertificateBundle {
             String file = environment.getOrDefault(variable, "");
             if (file.isEmpty()) continue;
             try {
-                trust(client, read(file));
+                trust(client, Authorities.only(file));
                 return;
             } catch (IOException | GeneralSecurityException e) {
                 throw ifInvalid.exception(
@@ -40,26 +41,10 @@ public final class CertificateBundle {
                         "set it to a PEM file, or unset it");
             }
         }
-    }
+    trust(client, Authorities.of(environment));
+}
 
-    private static KeyStore read(String file) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        try (InputStream in = new BufferedInputStream(new FileInputStream(file))) {
-            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry("authority-" + store.size(), authority);
-            }
-        }
-        if (store.size() == 0) throw new CertificateException(file + " has none");
-        return store;
-    }
-
-    private static void trust(OkHttpClient.Builder client, KeyStore authorities) throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(authorities);
-        TrustManager[] managers = factory.getTrustManagers();
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, managers, null);
-        client.sslSocketFactory(context.getSocketFactory(), (X509TrustManager) managers[0]);
+private static void trust(OkHttpClient.Builder client, Authorities authorities) {
+client.sslSocketFactory(authorities.sockets(), authorities.manager());
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker.http;
 
+import dev.fileswarm.agent.base.tls.Authorities;
 import okio.BufferedSink;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -34,7 +35,8 @@ public final class TrackerHttp implements AutoCloseable {
     private static final MediaType JSON = MediaType.get("application/json");
 
     private volatile List<TrackerAddress> addresses;
-    private final CallPolicy policy;
+    private final TrackerProxy proxy;
+private final CallPolicy policy;
     private volatile RetryListener listener;
     private final OkHttpClient plain;
     private final Map<TrackerAddress, OkHttpClient> clients = new ConcurrentHashMap<>();
@@ -44,7 +46,8 @@ public final class TrackerHttp implements AutoCloseable {
     public TrackerHttp(List<TrackerAddress> addresses, TrackerProxy proxy, CallPolicy policy, RetryListener listener) {
         if (addresses.isEmpty()) throw new IllegalArgumentException("at least one address of a tracker is needed");
         this.addresses = List.copyOf(addresses);
-        this.policy = policy;
+        this.proxy = proxy;
+this.policy = policy;
         this.listener = listener;
         // Without TLS it need not read all authorities that this machine trusts, which takes longer than most calls.
         this.plain = proxy.configure(new OkHttpClient.Builder())
@@ -322,10 +325,11 @@ OneShotBody(RequestBody body) { this.body = body; }
         return new TrackerUnreachableException(inOrder, cause);
     }
 
-    private static OkHttpClient client(OkHttpClient plain, TrackerAddress address) {
+    private OkHttpClient client(OkHttpClient plain, TrackerAddress address) {
         if (!address.secure()) return plain;
         OkHttpClient.Builder secure = plain.newBuilder().connectionSpecs(List.of(ConnectionSpec.MODERN_TLS));
-        if (address.pin() == null) return secure.build();
+        if (address.pin() == null) { Authorities authorities = proxy.authorities();
+return secure.sslSocketFactory(authorities.sockets(), authorities.manager()).build(); }
         PinnedTrust trust = new PinnedTrust(address.pin());
         return secure.sslSocketFactory(trust.socketFactory(), trust)
                 .hostnameVerifier((host, session) -> true) // the pinned key alone decides

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.tracker.http;
 
+import dev.fileswarm.agent.base.tls.Authorities;
+import java.util.Map;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,9 +24,18 @@ public final class TrackerProxy {
     /** Null to let the JVM's proxy selector decide. */
     private final @Nullable Proxy proxy;
 
-    private TrackerProxy(@Nullable Proxy proxy) {
-        this.proxy = proxy;
-    }
+    private final Map<String, String> environment;
+
+private TrackerProxy(@Nullable Proxy proxy) { this(proxy, Map.of()); }
+
+private TrackerProxy(@Nullable Proxy proxy, Map<String, String> environment) { this.proxy = proxy; this.environment = environment; }
+
+/** The same route, which also trusts the authorities that these variables name. */
+public TrackerProxy trusting(Map<String, String> variables) { return new TrackerProxy(proxy, variables); }
+
+public boolean isDirect() { return Proxy.NO_PROXY.equals(proxy); }
+
+Authorities authorities() { return Authorities.of(environment); }
 
     /**
      * Parses {@code http://HOST:PORT}, {@code system} or {@code none}.
@@ -42,43 +53,7 @@ public final class TrackerProxy {
     }
 
     OkHttpClient.Builder configure(OkHttpClient.Builder client) {
-        return client.proxy(proxy).socketFactory(new DirectSockets());
+        return new TrackerSockets(TrackerSockets::isGone).configure(client.proxy(proxy));
     }
 
-    /** A plain {@code new Socket()} would still go through the system's SOCKS proxy. */
-    private static final class DirectSockets extends SocketFactory {
-        @Override
-        public Socket createSocket() {
-            return new Socket(Proxy.NO_PROXY);
-        }
-
-        @Override
-        public Socket createSocket(String host, int port) throws IOException {
-            return createSocket(InetAddress.getByName(host), port);
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port) throws IOException {
-            return createSocket(host, port, null, 0);
-        }
-
-        @Override
-        public Socket createSocket(String host, int port, InetAddress localHost, int localPort) throws IOException {
-            return createSocket(InetAddress.getByName(host), port, localHost, localPort);
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port, @Nullable InetAddress localHost, int localPort)
-                throws IOException {
-            Socket socket = createSocket();
-            try {
-                socket.bind(new InetSocketAddress(localHost, localPort));
-                socket.connect(new InetSocketAddress(host, port));
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                throw e;
-            }
-        }
-    }
 }

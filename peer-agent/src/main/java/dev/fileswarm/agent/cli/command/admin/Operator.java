@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.admin;
 
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
@@ -89,7 +90,7 @@ final class Operator implements AutoCloseable {
         boolean isOverridden = folder != null && invocation.options().tracker != null;
         TrackerClient opened = own.isEmpty() || isOverridden
                 ? invocation.tracker()
-                : new TrackerClient(List.of(own.getFirst()), CallPolicy.QUICK, invocation::tellRetry);
+                : new TrackerClient(List.of(own.getFirst()), TrackerProxy.DIRECT.trusting(invocation.surroundings().environment()), CallPolicy.QUICK, invocation::tellRetry);
         tracker = opened;
         List<String> outdated;
         try {

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
+import dev.fileswarm.agent.base.tls.Authorities;
+import java.util.stream.Stream;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.http.CertificateBundle;
@@ -64,7 +66,7 @@ final class OkHttpTransport implements SdkHttpClient {
         CertificateBundle.configure(
                 builder,
                 environment,
-                List.of(bundle, "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE"),
+                Stream.concat(Stream.of(bundle), Authorities.VARIABLES.stream()).toList(),
                 ErrorCode.BAD_BUCKET_SETTING);
         this.client = builder.build();
     }
