@@ -35,7 +35,10 @@ public interface ReadersService {
     /** Makes these the only readers besides the owner and writers. The artifact need not have a version yet. */
     Change replace(String artifact, List<String> readers) throws AgentException, IOException;
 
-    /** Gives readers to an unused name. Changes nothing and returns empty if the name has ever had a version, readers or writers. */
+    /** Fails if {@link #replace} would be refused, and changes nothing. Returns the present list. */
+Optional<ReaderList> checkReplace(String artifact, List<String> readers) throws AgentException, IOException;
+
+/** Gives readers to an unused name. Changes nothing and returns empty if the name has ever had a version, readers or writers. */
     Optional<ReaderList> create(String artifact, List<String> readers) throws AgentException, IOException;
 
     /** Adds a reader, which makes a public artifact private. */

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.access;
 
+import java.util.Optional;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentService;
@@ -31,14 +33,18 @@ public final class ReaderOptions {
 
     /** Sets the readers if the option was given. Call this before the push, so that no version is public in between. */
     public void apply(AgentService agent, String artifact, Output output) throws AgentException, IOException {
-        apply(agent, artifact, output, /* describes= */ true);
-    }
+        if (!lists.isEmpty()) report(agent.readers().replace(artifact, readers()), output, /* describes= */ true);
+}
 
-    /** A command that names the readers in its result need not describe them here. */
-    public void apply(AgentService agent, String artifact, Output output, boolean describes)
-            throws AgentException, IOException {
-        if (lists.isEmpty()) return;
-        ReadersService.Change change = agent.readers().replace(artifact, readers());
+/** Reports the readers that a push has set. A terminal's result line names them too. */
+public static void reportAfterPush(AgentService agent, ArtifactVersion pushed, Optional<ReaderList> former, Output output) throws IOException {
+boolean hadPublicVersions = former.isEmpty() && pushed.number() > 1;
+try {
+agent.readers().find(pushed.owner() + "/" + pushed.name()).map(list -> new ReadersService.Change(list, former.orElse(null), hadPublicVersions)).ifPresent(change -> report(change, output, !output.isForPerson()));
+} catch (AgentException e) { output.warn("the readers are set, but cannot be listed: " + e.getMessage()); }
+}
+
+private static void report(ReadersService.Change change, Output output, boolean describes) {
         if (describes) output.note(describe(change.list()));
         warn(change, output);
         warnOfStale(change.list(), output);

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.sharing.artifact;
 
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.ReadersService;
@@ -71,6 +73,29 @@ public final class Readers implements ReadersService {
     }
 
     @Override
+public Optional<ReaderList> checkReplace(String artifact, List<String> readers) throws AgentException {
+TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
+return call(parse(artifact), (owner, name) -> {
+// A writer may only repeat the list, so the request itself is the check.
+if (!owner.equals(self)) return Optional.of(tracker.artifacts().setReaders(owner, name, readers));
+Optional<ReaderList> present = read(owner, name);
+List<ReaderList.Reader> listed = present.map(ReaderList::readers).orElse(List.of());
+for (String reader : readers) {
+if (!reader.startsWith("@") && listed.stream().noneMatch(one -> one.name().equalsIgnoreCase(reader))) requireMachine(reader);
+}
+return present;
+});
+}
+
+private void requireMachine(String name) throws TrackerException, AgentException {
+try { tracker.peer(new PeerName(name)); } catch (TrackerProblemException e) {
+if (!e.is(ProblemCode.UNKNOWN_PEER)) throw e;
+AgentException unknown = TrackerProblems.of(e);
+throw unknown.reworded("No machine is named '" + name + "'. For a group, write @" + name + ".", unknown.advice());
+}
+}
+
+@Override
     public synchronized Optional<ReaderList> create(String artifact, List<String> readers) throws AgentException {
         TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
         boolean isUsed = call(

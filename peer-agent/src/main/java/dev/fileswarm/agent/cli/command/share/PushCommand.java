@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import java.util.Optional;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
@@ -182,7 +184,8 @@ public final class PushCommand extends Command implements Resumable {
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
         List<String> exclude = scan.excludeIn(source, this);
         ScanOptions options = FolderScans.options(exclude, links);
-        PushRequest request = new PushRequest(
+        boolean setsReaders = !readers.readers().isEmpty();
+PushRequest request = new PushRequest(
                 source.toString(),
                 target(source),
                 message,
@@ -196,19 +199,19 @@ public final class PushCommand extends Command implements Resumable {
                 allowEmpty,
                 strict,
                 reusedPath(),
-                new PushConsent(name != null, ifCurrent, null));
+                new PushConsent(name != null, ifCurrent, null, setsReaders ? readers.readers() : null));
         Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
-        boolean setsReaders = !readers.readers().isEmpty();
         watch.check(invocation());
         keep.check(dryRun, output());
         if (dryRun) return input.use(request, () -> new PushDryRun(invocation(), setsReaders).run(request, options));
         limits.requireSense();
         limits.requireNoAgent(agent());
-        if (setsReaders) readers.apply(agent().start(limits), request.name(), output(), !output().isForPerson());
-        else if (name != null) new RecipientQuestion(invocation()).beforePush(path, name, limits);
+        Optional<ReaderList> formerReaders = setsReaders ? agent().start(limits).readers().checkReplace(request.name(), readers.readers()) : Optional.empty();
+if (!setsReaders && name != null) new RecipientQuestion(invocation()).beforePush(path, name, limits);
         input.checkTarget(request, limits);
         long startNanos = System.nanoTime();
         PushReport report = input.use(request, () -> pushMakingRoom(request));
+if (setsReaders) ReaderOptions.reportAfterPush(agent().start(limits), report.version(), formerReaders, output());
         if (report.created()
                 && report.version().number() == 1
                 && !request.name().contains("/")) {

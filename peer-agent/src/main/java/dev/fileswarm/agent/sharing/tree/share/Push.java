@@ -58,7 +58,7 @@ final class Push implements AutoCloseable {
     private final PushRequest request;
     private final PushTarget target;
     private final Path source;
-    private final Optional<String> salt;
+    private final boolean isPrivate;
     private final PushSupervisor supervisor;
     private final AgentListener listener;
     private final HashProgress progress;
@@ -91,12 +91,12 @@ final class Push implements AutoCloseable {
         this.request = request;
         this.target = target;
         this.source = source;
-        this.salt = salt;
+        this.isPrivate = salt.isPresent();
         this.supervisor = supervisor;
         this.listener = listener;
         this.progress = new HashingEvents(target.name().value(), listener);
         this.previous = earlierCopies.previousScan(source);
-        this.folder = trees.createFolder(salt.isPresent());
+        this.folder = trees.createFolder(isPrivate);
         this.patch = new PushPatch(patchBases, request, salt, folder, progress);
     }
 
@@ -119,9 +119,9 @@ final class Push implements AutoCloseable {
             throws AgentException, IOException, InterruptedException {
         String shrinkage = ShrinkGuard.check(request, summary, current);
         supervisor.review(summary, current == null || current.files() == 0 ? null : shrinkage);
-        if (isOfUsersFolder()) history.examine(current == null ? null : ArtifactVersion.of(current), salt.isPresent());
+        if (isOfUsersFolder()) history.examine(current == null ? null : ArtifactVersion.of(current), isPrivate);
         history.requireConsent(this::warn);
-        PushWarnings.report(request, summary, salt.isPresent(), shrinkage, this::warn);
+        PushWarnings.report(request, summary, isPrivate, shrinkage, this::warn);
         return shrinkage;
     }
 
@@ -144,7 +144,7 @@ final class Push implements AutoCloseable {
     }
 
     /** Records the copy as pending, and then sends the signed version and the tag's move to the tracker. */
-    PublishedVersion publish(ScanResult scan, PushReview history, TagMoves moves) throws AgentException, IOException {
+    PublishedVersion publish(ScanResult scan, PushReview history, TagMoves moves, Optional<String> salt) throws AgentException, IOException {
         ScanSummary summary = scan.summary();
         VersionDraft draft = new VersionDraft(
                 scan.id().toString(),
@@ -152,7 +152,7 @@ final class Push implements AutoCloseable {
                 summary.totalFileBytes(),
                 summary.fileCount(),
                 request.message(),
-                attributes(scan.cuts(), history.base()));
+                attributes(scan.cuts(), history.base(), salt));
         try {
             return moves.publish(target, draft, new PublishListener() {
                 @Override
@@ -280,7 +280,7 @@ final class Push implements AutoCloseable {
         return request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
     }
 
-    private Map<String, String> attributes(@Nullable ContentId cuts, Lineage base) {
+    private Map<String, String> attributes(@Nullable ContentId cuts, Lineage base, Optional<String> salt) {
         Map<String, String> attributes = new HashMap<>(request.attributes());
         salt.ifPresent(value -> attributes.put(Scope.ATTRIBUTE, value));
         if (cuts != null) attributes.put(TreeRequest.CUTS_ATTRIBUTE, cuts.toString());

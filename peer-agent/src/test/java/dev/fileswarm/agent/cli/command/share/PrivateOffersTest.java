@@ -78,6 +78,19 @@ class PrivateOffersTest {
     }
 
     @Test
+void a_refused_push_leaves_the_readers_as_they_were() throws IOException {
+write("study/.env", "PASSWORD=x");
+succeed(anna, "push", "study");
+
+assertThat(anna.run("push", "study", "--strict", "--readers", "ben").err()).contains("nothing was pushed");
+assertThat(anna.run("readers", "study").out()).doesNotContain("ben");
+
+assertThat(anna.run("push", "study", "--readers", "ben").err()).contains("and ben can read it", "earlier versions were public");
+assertThat(anna.run("push", "study", "--strict", "--readers", "carl").err()).contains("nothing was pushed");
+assertThat(anna.run("readers", "study").out()).contains("ben").doesNotContain("carl");
+}
+
+@Test
     void other_readers_and_other_files_get_other_artifacts_and_withdraw_ends_all() throws IOException {
         write("pay.txt", "one");
         write("old/pay.txt", "two");
