@@ -20,15 +20,23 @@ public final class OutageGrace {
     /** One heartbeat interval. A peer that renews on schedule outlasts a shorter gap on the lease that it has. */
     static final Duration MAX_GAP = Duration.ofSeconds(10);
 
-    private Instant reachableSince = Instant.EPOCH;
-    private @Nullable Instant lastResponse;
+    private final Streak responses = new Streak();
+
+    /** Only the responses at which the two clocks agreed. Nothing ends by time without them. */
+    private final Streak agreements = new Streak();
+
     private @Nullable Instant recoveredAt;
 
     /** Records a response of the store. The caller polls far more often than {@link #MAX_GAP}. */
     synchronized void storeResponded(Instant now) {
-        if (!isReachable(now)) reachableSince = now;
-        if (lastResponse != null && !isReachable(now)) recoveredAt = now;
-        lastResponse = now;
+        if (agreements.last != null && !agreements.lastsAt(now)) recoveredAt = now;
+        agreements.add(now);
+        responses.add(now);
+    }
+
+    /** Records a response of a store whose clock disagrees. Peers can still renew their leases, so this is no outage for them. */
+    synchronized void storeDisagreed(Instant now) {
+        responses.add(now);
     }
 
     /** False before the recovery too, so that a clock that was set back does not prolong the period. */
@@ -42,17 +50,28 @@ public final class OutageGrace {
      */
     public synchronized boolean excuses(Instant lastSeenAt, Instant now) {
         // The caller may have read its clock just before the recovery was recorded.
-        boolean isInGrace =
-                now.isAfter(reachableSince.minus(MAX_GAP)) && now.isBefore(reachableSince.plus(Presence.LEASE));
-        return !isReachable(now) || (lastSeenAt.isBefore(reachableSince) && isInGrace);
+        Instant since = responses.since;
+        boolean isInGrace = now.isAfter(since.minus(MAX_GAP)) && now.isBefore(since.plus(Presence.LEASE));
+        return !responses.lastsAt(now) || (lastSeenAt.isBefore(since) && isInGrace);
     }
 
-    /** When this tracker started, or its last outage ended. During an outage, that is {@code now}. */
+    /** When this tracker started, or its last outage ended. During an outage, or while its clock is off, that is {@code now}. */
     public synchronized Instant upSince(Instant now) {
-        return isReachable(now) ? reachableSince : now;
+        return agreements.lastsAt(now) ? agreements.since : now;
     }
 
-    private boolean isReachable(Instant now) {
-        return lastResponse != null && !now.isAfter(lastResponse.plus(MAX_GAP));
+    /** A series of responses without a gap. */
+    private static final class Streak {
+        private Instant since = Instant.EPOCH;
+        private @Nullable Instant last;
+
+        void add(Instant now) {
+            if (!lastsAt(now)) since = now;
+            last = now;
+        }
+
+        boolean lastsAt(Instant now) {
+            return last != null && !now.isAfter(last.plus(MAX_GAP));
+        }
     }
 }

@@ -71,7 +71,10 @@ class Sweeper {
         toldUntil = Instant.EPOCH;
         unlessStoreIsAway(() -> {
             Instant now = clock.instant(); // read first, so that a clock which jumps during the check ends nothing
-            if (!storeClock.agrees()) return;
+            if (!storeClock.agrees()) {
+                grace.storeDisagreed(clock.instant());
+                return;
+            }
             Instant responded = clock.instant();
             grace.storeResponded(responded);
             if (grace.isActive(responded)) return;

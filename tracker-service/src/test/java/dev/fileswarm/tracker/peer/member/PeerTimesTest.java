@@ -264,6 +264,20 @@ class PeerTimesTest {
     }
 
     @Test
+    void a_tracker_whose_clock_is_off_excuses_an_offline_machine_only_for_one_lease() {
+        try (TestTracker fast = TestTracker.start(EXACT_CLOCK)) {
+            Sweeps.runFor(Presence.LEASE.multipliedBy(2), fast);
+            OutageGrace grace = fast.bean(OutageGrace.class);
+            Instant now = fast.clock().instant();
+
+            assertThat(grace.excuses(now.minusSeconds(3_600), now)).isFalse();
+            assertThat(grace.upSince(now))
+                    .as("it ends no soak, and counts no machine as lost")
+                    .isEqualTo(now);
+        }
+    }
+
+    @Test
     void a_tracker_whose_clock_is_off_ends_and_removes_nothing_of_the_others() {
         String keyless = TestPeer.freshName("keyless");
         tracker.api().post("/api/v1/peers", body("name", keyless)).is(201);
