@@ -12,6 +12,7 @@ run_maven() {
     command -v mvn >/dev/null || die "cannot build: mvn is not on the PATH. Install Maven 3.8 or later."
     mkdir -p "$root/target"
     build_log=$root/target/build.log
+    case " $* " in *" -Dmaven.main.skip "*) skips_sources=1 ;; *) skips_sources= ;; esac
     {
         maven_status=0
         JAVA_HOME=$java_home MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
@@ -26,7 +27,7 @@ print_maven_progress() {
     downloads=0 errors=0
     while IFS= read -r line; do
         case $line in
-            *':compile (default-compile) @ '*) line=${line##*@ } && say "  compiling ${line%% *}" ;;
+            *':compile (default-compile) @ '*) module=${line##*@ }; [ -n "$skips_sources" ] || say "  compiling ${module%% *}" ;;
             *'(describe-beans) @ '*) say "  preparing the tracker's Spring context" ;;
             *':jar (default-jar) @ '*) line=${line##*@ } && say "  packing ${line%% *}" ;;
             *'Downloaded from '*) [ $(((downloads += 1) % 50)) != 0 ] || say "  downloaded $downloads files" ;;

@@ -69,6 +69,29 @@ class InstalledLauncherTest {
     }
 
     @Test
+    void install_and_package_compile_nothing_if_building_is_off() throws Exception {
+        Files.createSymbolicLink(home.resolve("packaging"), PACKAGING);
+        Files.createSymbolicLink(home.resolve("build"), PACKAGING.resolveSibling("build"));
+        write(home.resolve("peer-agent/target/fileswarm-agent.jar"), "");
+        write(home.resolve("pom.xml"), "");
+        script(home.resolve("bin/mvn"), """
+        echo "$@" >>"$HOME/maven-calls"
+        echo '[INFO] --- compiler:3:compile (default-compile) @ protocol ---'
+        exit 1
+        """);
+        launcher = home.resolve("assemble");
+        script(launcher, """
+        root=$HOME PATH=$HOME/bin:$PATH FILESWARM_NO_BUILD=1
+        . "$root/packaging/assemble.sh"
+        build_if_stale package
+        add_licences "$HOME/package"
+        """);
+
+        assertThat(run().out()).doesNotContain("building", "compiling");
+        assertThat(home.resolve("maven-calls")).content().hasLineCount(1).contains("-Dmaven.main.skip");
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void a_package_changes_places_with_an_installed_one_or_stays() throws Exception {
         useRealJava();
