@@ -25,7 +25,9 @@ def install_former(test: Installation) -> list[str]:
     folder, tag = test.options.former_helm, test.options.former_tag
     values = copy.deepcopy(test.values)
     values["image"]["tag"] = tag
-    del values["gateway"]["released"], values["agent"]["settings"]["reserved-space"]
+    del values["gateway"]["released"]
+    if tag.startswith("0.4."):  # that release refuses the setting
+        del values["agent"]["settings"]["reserved-space"]
     test.deploy(values, "install", chart=folder / "fileswarm")
     test.apps.kubectl("replace", f"--filename={folder}/examples/server.yaml")
     spec = test.example("attach", folder / "examples")
@@ -55,7 +57,7 @@ def from_release(test: Installation) -> None:
     former = install_former(test)
     with steady_client(test, *former):
         before = conditions(test)
-        test.upgrade(image=test.values["image"])
+        test.upgrade(image=test.values["image"], agent={"settings": test.values["agent"]["settings"]})
         expect_image_tag(test, test.options.tag)
         test.system.helm("rollback", "fileswarm", "--wait")
         test.await_deployed()
