@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Files that are hashed and not told to the tracker yet, and what became of those before them. Used by one thread at a time. */
 final class OfferBatch {
@@ -44,6 +45,10 @@ final class OfferBatch {
         boolean isAsBefore() {
             return former.filter(before -> before.content().equals(entry.content()))
                     .isPresent();
+        }
+
+        boolean isNewOffer() {
+            return former.filter(OfferSync.Key.of(entry)::isOfferedBy).isEmpty();
         }
 
         boolean isOfferedAnew() {
@@ -100,10 +105,14 @@ final class OfferBatch {
             List<OfferResult> results =
                     offers.offer(waiting.stream().map(Hashed::entry).toList());
             Set<OfferSync.Key> seen = new HashSet<>();
+            Set<Path> added = waiting.stream()
+                    .filter(Hashed::isNewOffer)
+                    .map(hashed -> hashed.entry().path())
+                    .collect(Collectors.toSet());
             for (int i = 0; i < results.size(); i++) {
                 Hashed hashed = waiting.get(i);
                 boolean isDuplicate = !seen.add(OfferSync.Key.of(hashed.entry()));
-                tell(hashed, results.get(i).isRepeated() && (isDuplicate || wasOffered(hashed)), false);
+                tell(hashed, results.get(i).isRepeated() && (isDuplicate || wasOffered(hashed, added)), false);
             }
         } catch (TrackerException e) {
             if (Thread.currentThread().isInterrupted()) return; // whoever asked has gone, and all of it is taken back
@@ -121,13 +130,12 @@ final class OfferBatch {
     }
 
     /** The tracker also reports a repeat if {@link OfferSync} has listed a new offer first, or if the request was retried. */
-    private boolean wasOffered(Hashed hashed) {
+    private boolean wasOffered(Hashed hashed, Set<Path> added) {
         SharedEntry entry = hashed.entry();
         OfferSync.Key key = OfferSync.Key.of(entry);
-        return hashed.former().filter(key::isOfferedBy).isPresent()
+        return !hashed.isNewOffer()
                 || sharedFiles.sharedAs(entry.content()).stream()
-                        .anyMatch(
-                                other -> key.isOfferedBy(other) && !other.path().equals(entry.path()));
+                        .anyMatch(other -> key.isOfferedBy(other) && !added.contains(other.path()));
     }
 
     /** Whoever asked has gone without hearing of these: only what was offered before is offered on, as it is now. */

@@ -76,6 +76,20 @@ class SharingCommandsTest {
     }
 
     @Test
+    void one_of_two_new_copies_is_no_repeat_even_if_the_agents_sync_has_listed_them_first() throws IOException {
+        String path = file("a/twin.txt", "twin");
+        homes.tracker()
+                .addOffer(
+                        "twin.txt",
+                        "anna",
+                        ContentId.parse(anna.run("id", path).out().split(" ", 2)[0]));
+
+        assertThat(anna.run("offer", path, file("b/twin.txt", "twin")).out())
+                .startsWith("offered twin.txt")
+                .contains("\nalready-offered twin.txt");
+    }
+
+    @Test
     void the_same_name_and_content_are_a_repeat_from_any_path() throws IOException {
         String path = file("a/copy.txt", "copy");
 
@@ -240,8 +254,8 @@ class SharingCommandsTest {
 
         file("site/page", "second");
         AgentHomes.succeed(anna, "get", "dora/site", "--background"); // the upload notices the change
-        
-AgentHomes.awaitInbox(terminal, "dora/site:v1 has changed at \"page\" (only its unchanged files");
+
+        AgentHomes.awaitInbox(terminal, "dora/site:v1 has changed at \"page\" (only its unchanged files");
         assertThat(terminal.run("shares").out()).contains("dora/site:v1  changed");
         assertThat(terminal.run("shares").err()).contains("files of dora/site:v1 are no longer served");
         assertThat(dora.run("shares").out()).contains("dora/site:v1  pushed");
