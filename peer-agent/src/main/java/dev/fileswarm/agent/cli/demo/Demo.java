@@ -71,7 +71,7 @@ public final class Demo implements AutoCloseable {
     }
 
     /** Runs the demo, and returns whether every copy was identical to its source after each step. */
-    public boolean run() throws IOException, InterruptedException, AgentException, DemoFailure {
+    public boolean run(boolean showsPages) throws IOException, InterruptedException, AgentException, DemoFailure {
         say("", "Anna offers a file. Three machines download it, from her and from each other.");
         DemoProcess trackerProcess = start("tracker", "tracker", "--port", "0", "--management-port", "0");
         DemoModel model = DemoModel.create(folder.resolve(ARTIFACT));
@@ -94,8 +94,10 @@ public final class Demo implements AutoCloseable {
                 isIdentical
                         ? "every copy is byte-identical to Anna's folder"
                         : "a copy DIFFERS from Anna's folder or file");
-        say("web page", tracker);
-        say("Swagger UI", tracker + "/swagger-ui.html");
+        if (showsPages) {
+            say("web page", tracker);
+            say("Swagger UI", tracker + "/swagger-ui.html");
+        }
         return isIdentical;
     }
 

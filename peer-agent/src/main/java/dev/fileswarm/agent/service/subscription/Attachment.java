@@ -44,15 +44,22 @@ public record Attachment(
 
     /** One line about the first few of {@code count} programs, such as {@code attached: a v2 (hook failed), b v1 (no hook)}. */
     public static String summary(List<Attachment> known, int count) {
+        return summary(known, count, "hook failed");
+    }
+
+    /** The same, with another word for a failure. */
+    public static String summary(List<Attachment> known, int count, String failed) {
         if (count == 0) return "nothing is attached";
         return "attached: "
                 + Count.listed(
-                        known.stream().sorted(BY_URGENCY).map(Attachment::describe), count, Attachments.MAX_ITEMS);
+                        known.stream().sorted(BY_URGENCY).map(one -> one.describe(failed)),
+                        count,
+                        Attachments.MAX_ITEMS);
     }
 
-    private String describe() {
+    private String describe(String failed) {
         String text = Printable.of(name) + (version == null ? " waiting" : " v" + version);
-        if (hasFailed) return text + " (hook failed)";
+        if (hasFailed) return text + " (" + failed + ")";
         return hasHook ? text : text + " (no hook)";
     }
 }

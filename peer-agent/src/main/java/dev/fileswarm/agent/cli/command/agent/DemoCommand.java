@@ -31,7 +31,8 @@ public final class DemoCommand extends Command {
         try (Demo demo = new Demo(launcher, output()::paragraph)) {
             Thread cleanUp = new Thread(() -> closeQuietly(demo), "demo clean-up");
             Runtime.getRuntime().addShutdownHook(cleanUp); // Ctrl-C ends the JVM without coming back here
-            boolean identical = demo.run();
+            // With --once, the pages are gone before a person could open them. A pipe keeps its released lines.
+            boolean identical = demo.run(!once || !output().isForPerson());
             output().result(Map.of("identical", identical));
             if (!once && identical) {
                 output().line("");

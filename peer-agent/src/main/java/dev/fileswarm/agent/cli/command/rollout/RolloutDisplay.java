@@ -120,7 +120,9 @@ final class RolloutDisplay {
             if (attached == null || (output.isForPerson() && isOnlyLiveServer(attached, subscriber))) continue;
             List<Attachment> listed =
                     attached.items().stream().map(Attachment::of).toList();
-            printDetail(subscriber.peer() + ": " + Attachment.summary(listed, attached.count()));
+            // A machine with a server or a check reports their failure as that of a hook.
+            String failed = subscriber.health() == null ? "hook failed" : "failed";
+            printDetail(subscriber.peer() + ": " + Attachment.summary(listed, attached.count(), failed));
         }
     }
 

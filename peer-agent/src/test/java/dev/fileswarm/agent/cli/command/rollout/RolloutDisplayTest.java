@@ -12,6 +12,7 @@ import dev.fileswarm.agent.tracker.artifact.Subscriber;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.rollout.Attachments;
+import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.protocol.rollout.RolloutStatus;
 import dev.fileswarm.protocol.rollout.State;
@@ -113,6 +114,17 @@ class RolloutDisplayTest {
     }
 
     @Test
+    void the_failure_of_a_server_is_not_called_that_of_a_hook() {
+        Output output = Output.of(new CommandLineRunner(Path.of("")).surroundings(out, err), new GlobalOptions());
+        var server = new Attachments(1, List.of(new Attachments.Item("server", 1L, true, true)), true, false, false);
+
+        new RolloutDisplay(output, false)
+                .finish(new RolloutSnapshot(ROLLOUT, List.of(downloading("ben", 1, server, Health.healthy(1)))));
+
+        assertThat(err.toString(UTF_8)).contains("server v1 (failed)");
+    }
+
+    @Test
     void a_retry_is_advised_only_for_a_machine_that_will_not_return() {
         Output output =
                 Output.of(new CommandLineRunner(Path.of("")).surroundings(out, err), new GlobalOptions(), () -> 0);
@@ -147,6 +159,10 @@ class RolloutDisplayTest {
     }
 
     private Subscriber downloading(String name, long bytesPerSecond, Attachments attachments) {
+        return downloading(name, bytesPerSecond, attachments, null);
+    }
+
+    private Subscriber downloading(String name, long bytesPerSecond, Attachments attachments, Health health) {
         return new Subscriber(
                 new PeerName(name),
                 State.DOWNLOADING,
@@ -165,6 +181,6 @@ class RolloutDisplayTest {
                 null,
                 null,
                 attachments,
-                null);
+                health);
     }
 }
