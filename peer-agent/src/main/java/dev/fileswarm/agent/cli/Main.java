@@ -197,11 +197,11 @@ public final class Main extends GlobalOptions implements Runnable {
         ErrorPrinter errors = new ErrorPrinter(surroundings, commandLine.getCommand(), arguments);
         commandLine.setExecutionStrategy(parsed -> {
             try {
-                String checkpoint =
-                        lost.checkpoint().orElseThrow(() -> new AgentEndedException("the agent exited", lost));
+                Command command = parsed.asCommandLineList().getLast().getCommand();
+                String checkpoint = lost.checkpoint()
+                        .orElseThrow(() -> command.explain(new AgentEndedException("the agent exited", lost)));
                 if (checkpoint.equals(Program.FINISHED)) return ExitStatus.OK.code();
-                Resumable command = parsed.asCommandLineList().getLast().getCommand();
-                Command rest = command.remainderAfter(checkpoint);
+                Command rest = ((Resumable) command).remainderAfter(checkpoint);
                 rest.attach(new Invocation(surroundings, commandLine.getCommand()));
                 return rest.call();
             } catch (Exception e) {

@@ -43,7 +43,8 @@ public final class WarmMain {
     }
 
     /** Returns the exit status, or empty if the command has yet to run. */
-    static OptionalInt run(Path socket, Duration acceptTimeout, Surroundings surroundings, List<String> arguments) {
+    public static OptionalInt run(
+            Path socket, Duration acceptTimeout, Surroundings surroundings, List<String> arguments) {
         try {
             return WarmClient.run(socket, acceptTimeout, surroundings, arguments);
         } catch (LostAgentException e) {

@@ -11,19 +11,14 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /** A command's way to the agent of its home. The methods differ in what they do if no agent is running. */
 @NullMarked
 public final class AgentClient {
-    private static final long READ_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long WAIT_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_MILLIS = 50;
-
-    /** Agents that end under a download. */
-    private static final int MAX_ENDED = 20;
 
     /** The launcher sets this property for a JVM that is tuned for a quick start, and would download slowly. */
     private static final String DELEGATE_DOWNLOADS = "fileswarm.delegateDownloads";
@@ -32,6 +27,20 @@ public final class AgentClient {
 
     AgentClient(Invocation invocation) {
         this.invocation = invocation;
+    }
+
+    /**
+     * How long a call is repeated.
+     *
+     * @param busy the error of a home that another process holds
+     * @param maxEnded how many tries may find their agent gone
+     * @param isWork whether the call needs an agent, so that the user is told of a change of agents
+     */
+    private record Retries(ErrorCode busy, Duration busyLimit, int maxEnded, boolean isWork) {
+        static final Retries OF_WORK =
+                new Retries(ErrorCode.HOME_IN_USE, Duration.ofSeconds(60), 20, /* isWork= */ true);
+        static final Retries OF_READ =
+                new Retries(ErrorCode.FILE_IN_USE, Duration.ofSeconds(30), 600, /* isWork= */ false);
     }
 
     /** Must be safe to repeat with another agent. */
@@ -79,24 +88,38 @@ public final class AgentClient {
 
     private <T> T retrying(Call<T> call, LimitOptions limits, boolean needsOtherProcess)
             throws IOException, AgentException, InterruptedException {
-        long deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
+        Attempt<T> attempt = running -> {
+            if (running.isPresent()) return call.make(running.get());
+            invocation.requireOwnProcess();
+            FetchingAgent temporary = new FetchingAgent(invocation, limits);
+            return needsOtherProcess ? temporary.inBackgroundAgent(call) : temporary.inOwnAgent(call);
+        };
+        return acrossAgents(Retries.OF_WORK, attempt);
+    }
+
+    /** One try, with the agent that is running then. */
+    private interface Attempt<T> {
+        T make(Optional<AgentService> running) throws IOException, AgentException, InterruptedException;
+    }
+
+    /** Repeats an attempt while agents start and exit. It polls, because the process that holds the home does not answer then. */
+    private <T> T acrossAgents(Retries retries, Attempt<T> attempt)
+            throws IOException, AgentException, InterruptedException {
+        long sinceNanos = System.nanoTime();
         int ended = 0;
         while (true) {
-            Optional<AgentService> running = running();
-            if (running.isEmpty()) invocation.requireOwnProcess();
             try {
-                if (running.isPresent()) return call.make(running.get());
-                FetchingAgent temporary = new FetchingAgent(invocation, limits);
-                return needsOtherProcess ? temporary.inBackgroundAgent(call) : temporary.inOwnAgent(call);
+                return attempt.make(running());
             } catch (AgentEndedException | ConnectException e) {
                 if (Thread.interrupted()) throw (InterruptedException) new InterruptedException().initCause(e);
-                if (++ended > MAX_ENDED) throw e;
-                if (ended == 1) noteEnded(invocation.output());
-                deadlineNanos = System.nanoTime() + WAIT_LIMIT_NANOS;
+                if (++ended > retries.maxEnded()) throw e;
+                if (retries.isWork() && invocation.surroundings().program().isInAgent() && !isRunning()) throw e;
+                if (retries.isWork() && ended == 1) noteEnded(invocation.output());
+                sinceNanos = System.nanoTime();
             } catch (AgentException e) {
-                // Another download of this home runs, and will let this one in or end.
-                boolean isPassing = e.is(ErrorCode.HOME_IN_USE) || e.is(ErrorCode.AGENT_ENDING);
-                if (!isPassing || System.nanoTime() > deadlineNanos) throw e;
+                boolean isTransient = e.is(retries.busy()) || e.is(ErrorCode.AGENT_ENDING);
+                if (!isTransient
+                        || System.nanoTime() - sinceNanos > retries.busyLimit().toNanos()) throw e;
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -118,22 +141,12 @@ public final class AgentClient {
     /** Reads from the agent, or else from its store. Retries while a starting or exiting agent holds the store without answering. */
     public <T> T read(Call<T> fromAgent, StoreQuery<T> fromStore)
             throws IOException, AgentException, InterruptedException {
-        long deadlineNanos = System.nanoTime() + READ_LIMIT_NANOS;
-        while (true) {
+        return acrossAgents(Retries.OF_READ, running -> {
             SharedHome.refuse(invocation.home());
-            try {
-                Optional<AgentService> agent = running();
-                return agent.isPresent()
-                        ? fromAgent.make(agent.get())
-                        : fromStore.read(invocation.home().file(HomeFile.STORE));
-            } catch (AgentEndedException | ConnectException e) {
-                if (System.nanoTime() - deadlineNanos > 0) throw e;
-            } catch (AgentException e) {
-                boolean isTransient = e.is(ErrorCode.FILE_IN_USE) || e.is(ErrorCode.AGENT_ENDING);
-                if (!isTransient || System.nanoTime() - deadlineNanos > 0) throw e;
-            }
-            Thread.sleep(POLL_MILLIS);
-        }
+            return running.isPresent()
+                    ? fromAgent.make(running.get())
+                    : fromStore.read(invocation.home().file(HomeFile.STORE));
+        });
     }
 
     /** Runs a check on the store if no agent is running, so that no agent is started for a command that would fail. */

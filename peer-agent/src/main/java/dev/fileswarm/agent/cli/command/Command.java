@@ -1,10 +1,12 @@
 package dev.fileswarm.agent.cli.command;
 
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.cli.access.AgentUpgrade;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Member;
+import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.home.Config;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.output.Output;
@@ -14,7 +16,9 @@ import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.http.Effect;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
@@ -30,7 +34,20 @@ public abstract class Command implements Callable<Integer> {
 
     protected abstract ExitStatus run() throws Exception;
 
-    /** Lets a warm command refuse arguments with which it would behave differently in the agent. */
+    /** What the command has the agent change, if an agent that exits must not read as "nothing happened". */
+    protected Optional<Effect> effect() {
+        return Optional.empty();
+    }
+
+    /** Returns the error for an agent that has exited during this command. */
+    public final Exception explain(AgentEndedException ended) {
+        return effect().<Exception>map(Failures.ofEndedAgent()::leavingUnknown).orElse(ended);
+    }
+
+    /**
+     * Lets a warm command refuse parsed arguments with which it would behave differently in the agent. The warm server has by then refused
+     * what it can tell without parsing, since an unknown command must not reach this point in the agent.
+     */
     protected boolean needsOwnProcess() {
         return false;
     }
@@ -49,7 +66,10 @@ public abstract class Command implements Callable<Integer> {
         } catch (IOException e) {
             // An agent exits if the tracker refuses it at its start.
             if (invocation.hasStartedAgent() && BackgroundAgent.hasEnded(e)) member().requireNotBanned();
-            throw e;
+            throw e instanceof AgentEndedException ended
+                            && !Thread.currentThread().isInterrupted()
+                    ? explain(ended)
+                    : e;
         } catch (CommandFailure e) {
             // It may do so before this command has reached it.
             if (e.is(ErrorCode.AGENT_NOT_STARTED)) member().requireNotBanned();

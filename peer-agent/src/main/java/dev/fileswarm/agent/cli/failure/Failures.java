@@ -43,7 +43,7 @@ public final class Failures {
         };
     }
 
-    private static CommandFailure ofEndedAgent() {
+    public static CommandFailure ofEndedAgent() {
         return new CommandFailure(
                 ErrorCode.AGENT_ENDED,
                 "the agent exited before it answered",

@@ -123,7 +123,12 @@ public sealed interface AgentEvent {
     record Imported(long bytes) implements AgentEvent {}
 
     /** Something worth a line: a peer that was lost, blamed or found. */
-    record Note(String text) implements AgentEvent {}
+    record Note(String text) implements AgentEvent {
+        /** Tells a caller that it waits for a download which was running before. */
+        public static Note ofJoining(String fileName) {
+            return new Note(fileName + " is already being downloaded; waiting for it");
+        }
+    }
 
     /** One of the {@code PushWarnings} or a warning about a quota, sent before anything is published. */
     record Warning(String text) implements AgentEvent {}

@@ -8,7 +8,11 @@ import dev.fileswarm.agent.app.localapi.StubAgent;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.LookupService.OfferedFile;
 import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.event.AgentListener;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -135,6 +139,33 @@ class EndedAgentTest {
             var ran = (isOnTerminal ? fileswarm.onTerminal() : fileswarm).run("writers", "anna/model");
             assertThat(ran.err()).contains(note);
             assertThat(ran.status()).isZero();
+        }
+    }
+
+    @Test
+    void a_get_that_finds_its_own_download_in_the_next_agent_does_not_call_it_another() throws IOException {
+        AtomicInteger calls = new AtomicInteger();
+        AgentService service = StubAgent.of(Map.of(
+                "LookupService.asks",
+                _ -> true,
+                "LookupService.file",
+                arguments -> new OfferedFile((String) arguments[0], "copy", false),
+                "LookupService.nameOf",
+                _ -> "copy",
+                "AgentService.fetch",
+                arguments -> {
+                    if (calls.incrementAndGet() == 1) throw new InterruptedException("the agent ends");
+                    ((AgentListener) arguments[1])
+                            .on(new AgentEvent.Note("copy is already being downloaded; waiting for it"));
+                    throw ErrorCode.FILE_EXISTS.exception("the second call", "");
+                }));
+        CommandLineRunner fileswarm = new CommandLineRunner(folder);
+        Files.createDirectories(fileswarm.home());
+
+        try (LocalApi _ = LocalApi.start(service, fileswarm.home().resolve("agent.json"))) {
+            assertThat(fileswarm.run("get", "a".repeat(64) + "-8", "-o", "copy").err())
+                    .contains("the second call")
+                    .doesNotContain("already being downloaded");
         }
     }
 

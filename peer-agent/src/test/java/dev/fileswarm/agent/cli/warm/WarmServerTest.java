@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.WarmMain;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.Farewell;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
@@ -216,6 +217,25 @@ class WarmServerTest {
 
         assertThat(run(line + " --json")).hasValue(1);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("agent-ended");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rollback model --further", "rollout start model:v2", "push . model"})
+    void a_move_whose_agent_has_ended_says_that_its_outcome_is_unknown(String line) throws Exception {
+        body = this::waitForInterrupt;
+        Path socket = home.file(HomeFile.AGENT_SOCKET);
+        var status = new FutureTask<>(() ->
+                WarmMain.run(socket, Duration.ofMinutes(1), user.surroundings(out, err), List.of(line.split(" "))));
+        Thread.startVirtualThread(status);
+        started.acquire();
+
+        server.close();
+
+        assertThat(status.get()).hasValue(1);
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains(
+                        "unknown whether the tag has moved",
+                        line.startsWith("push") ? "which is safe" : "versions model");
     }
 
     @Test

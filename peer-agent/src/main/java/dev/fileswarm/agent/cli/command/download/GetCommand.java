@@ -20,6 +20,7 @@ import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -275,9 +278,15 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         if (dryRun) return (agent, request, listener) -> DryRun.of(agent, request.withReuse(reuse), listener);
         GetQueue.Transfer transfer = transfer(destination);
         Program program = surroundings().program();
+        Set<Path> started = ConcurrentHashMap.newKeySet();
         return (agent, request, listener) -> {
             if (program.isInAgent()) program.checkpoint(JsonMapper.shared().writeValueAsString(request));
-            return transfer.run(agent, destination.prepare(request.withReuse(reuse)), listener);
+            // After an agent's exit, the download that the next call joins is this command's own.
+            boolean isResumed = !started.add(request.target()) || begun != null;
+            AgentEvent joining = AgentEvent.Note.ofJoining(request.fileName());
+            return transfer.run(agent, destination.prepare(request.withReuse(reuse)), event -> {
+                if (!isResumed || !event.equals(joining)) listener.on(event);
+            });
         };
     }
 

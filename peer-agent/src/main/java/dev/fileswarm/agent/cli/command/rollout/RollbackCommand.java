@@ -6,9 +6,11 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -44,6 +46,11 @@ public final class RollbackCommand extends Command {
 
     @Mixin
     WaitOptions waiting = new WaitOptions();
+
+    @Override
+    protected Optional<Effect> effect() {
+        return Optional.of(TagMoves.effectOn(name));
+    }
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -75,6 +77,11 @@ public final class RolloutCommand extends CommandGroup {
                 names = "--allow-empty",
                 description = "Move the tag even if the version has no data and the tag's version has some.")
         boolean allowEmpty;
+
+        @Override
+        protected Optional<Effect> effect() {
+            return Optional.of(TagMoves.effectOn(name));
+        }
 
         @Override
         protected ExitStatus run() throws IOException, AgentException, InterruptedException {

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.TagChange;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -28,6 +29,11 @@ public final class TagMoves {
                                 + ShellWord.of(reference.withSelector(Reference.Tag.LATEST))
                                 + "; to roll this version out: ")
                         .command("rollout start " + ShellWord.of(reference)));
+    }
+
+    /** The move of a tag of the artifact that the user has named. */
+    static Effect effectOn(String reference) {
+        return Effect.shownBy("the tag has moved", "versions", reference.replaceFirst(":.*", ""));
     }
 
     /** Warns if the version has no source or supersedes an unreleased one, and returns the fields of the JSON result. */

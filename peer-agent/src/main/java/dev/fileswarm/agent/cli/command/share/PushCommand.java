@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import java.util.Optional;
-import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
@@ -33,6 +31,8 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.sharing.tree.share.SnapshotAdvice;
 import dev.fileswarm.agent.sharing.tree.work.FolderScans;
+import dev.fileswarm.agent.tracker.artifact.ReaderList;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -44,6 +44,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -185,7 +186,7 @@ public final class PushCommand extends Command implements Resumable {
         List<String> exclude = scan.excludeIn(source, this);
         ScanOptions options = FolderScans.options(exclude, links);
         boolean setsReaders = !readers.readers().isEmpty();
-PushRequest request = new PushRequest(
+        PushRequest request = new PushRequest(
                 source.toString(),
                 target(source),
                 message,
@@ -206,12 +207,15 @@ PushRequest request = new PushRequest(
         if (dryRun) return input.use(request, () -> new PushDryRun(invocation(), setsReaders).run(request, options));
         limits.requireSense();
         limits.requireNoAgent(agent());
-        Optional<ReaderList> formerReaders = setsReaders ? agent().start(limits).readers().checkReplace(request.name(), readers.readers()) : Optional.empty();
-if (!setsReaders && name != null) new RecipientQuestion(invocation()).beforePush(path, name, limits);
+        Optional<ReaderList> formerReaders = setsReaders
+                ? agent().start(limits).readers().checkReplace(request.name(), readers.readers())
+                : Optional.empty();
+        if (!setsReaders && name != null) new RecipientQuestion(invocation()).beforePush(path, name, limits);
         input.checkTarget(request, limits);
         long startNanos = System.nanoTime();
         PushReport report = input.use(request, () -> pushMakingRoom(request));
-if (setsReaders) ReaderOptions.reportAfterPush(agent().start(limits), report.version(), formerReaders, output());
+        if (setsReaders)
+            ReaderOptions.reportAfterPush(agent().start(limits), report.version(), formerReaders, output());
         if (report.created()
                 && report.version().number() == 1
                 && !request.name().contains("/")) {
@@ -239,6 +243,11 @@ if (setsReaders) ReaderOptions.reportAfterPush(agent().start(limits), report.ver
         fields.putAll(rolloutOptions.await(invocation(), rollout, goal, !report.moved()));
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    @Override
+    protected Optional<Effect> effect() {
+        return dryRun ? Optional.empty() : Optional.of(Effect.safeToRepeat("the tag has moved"));
     }
 
     @Override

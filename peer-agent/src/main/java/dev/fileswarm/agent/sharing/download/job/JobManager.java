@@ -162,7 +162,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     private Optional<FetchReport> join(Job job, Patience idleTimeout, AgentListener listener)
             throws AgentException, InterruptedException {
         targets.unfinished().awaited(job.request());
-        listener.on(new AgentEvent.Note(job.request().fileName() + " is already being downloaded; waiting for it"));
+        listener.on(AgentEvent.Note.ofJoining(job.request().fileName()));
         while (!job.awaitWorkerExit(PROGRESS_INTERVAL)) {
             StepProgress step = job.snapshot().step();
             if (step != null && step.bytesTotal() > 0) {
