@@ -1,7 +1,6 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.Stream;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -174,13 +174,15 @@ final class Fileswarm {
         return typing("", arguments);
     }
 
-/** Runs {@code inbox}, which prints each message once, until it has printed the text. Returns all that it has printed. */
-String awaitInbox(String text, String... options) {
-String[] command = Stream.concat(Stream.of("inbox"), Stream.of(options)).toArray(String[]::new);
-StringBuilder inbox = new StringBuilder();
-await().atMost(TIMEOUT).untilAsserted(() -> assertThat(inbox.append(run(command).expect(0).out())).contains(text));
-return inbox.toString();
-}
+    /** Runs {@code inbox}, which prints each message once, until it has printed the text. Returns all that it has printed. */
+    String awaitInbox(String text, String... options) {
+        String[] command = Stream.concat(Stream.of("inbox"), Stream.of(options)).toArray(String[]::new);
+        StringBuilder inbox = new StringBuilder();
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(inbox.append(run(command).expect(0).out())).contains(text));
+        return inbox.toString();
+    }
 
     /** Waits until a search for the file's name finds {@code OWNER/NAME/PATH}. */
     void awaitSearchable(String path) {

@@ -60,7 +60,8 @@ final class LossyProxy implements AutoCloseable {
 
     private static void copyWhile(Socket from, Socket to, Predicate<String> passes) {
         byte[] buffer = new byte[65_536];
-        try (from; to) {
+        try (from;
+                to) {
             to.setTcpNoDelay(true);
             while (true) {
                 int count = from.getInputStream().read(buffer);

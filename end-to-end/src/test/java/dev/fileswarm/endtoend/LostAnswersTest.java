@@ -63,7 +63,8 @@ class LostAnswersTest {
 
         assertThat(owner.run("tag", "lossy-race:v1", "stable").expect(1).err())
                 .contains("unknown whether stable has moved to lossy/lossy-race:v1", "versions lossy/lossy-race");
-        assertThat(owner.run("rollout", "status", "lossy-race:stable", "--json").out()).contains("\"version\":2");
+        assertThat(owner.run("rollout", "status", "lossy-race:stable", "--json").out())
+                .contains("\"version\":2");
     }
 
     @Test
@@ -94,7 +95,8 @@ class LostAnswersTest {
 
     @Test
     void an_offer_and_a_message_count_once() throws IOException {
-        assertThat(losing("POST /offers", "offer " + network.file("lossy.bin", 10, 0))).doesNotContain("already");
+        assertThat(losing("POST /offers", "offer " + network.file("lossy.bin", 10, 0)))
+                .doesNotContain("already");
         losing("DELETE /offers", "withdraw lossy.bin");
         losing("PUT /blocks", "block lossless");
         losing("DELETE /blocks", "unblock lossless");
@@ -114,7 +116,8 @@ class LostAnswersTest {
 
     private void push(String name, int versions) throws IOException {
         for (int version = 1; version <= versions; version++)
-            assertThat(losing("POST /.*/versions ", "push " + network.file(name, 10 + version, version))).contains(":v" + version);
+            assertThat(losing("POST /.*/versions ", "push " + network.file(name, 10 + version, version)))
+                    .contains(":v" + version);
     }
 
     private String losing(String request, String line) {

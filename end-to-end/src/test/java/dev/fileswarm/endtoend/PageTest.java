@@ -319,7 +319,7 @@ class PageTest {
         browser.await(".composer input").sendKeys("between us", Keys.ENTER);
         browser.await(".message.is-own", "between us");
         String inbox = paula.awaitInbox("pete: got it");
-if (!inbox.contains("pete (private): between us")) paula.awaitInbox("pete (private): between us");
+        if (!inbox.contains("pete (private): between us")) paula.awaitInbox("pete (private): between us");
 
         browser.reload();
         browser.await(".message", "have you <i>seen</i> it?");

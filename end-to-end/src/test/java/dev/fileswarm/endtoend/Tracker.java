@@ -53,12 +53,13 @@ final class Tracker implements AutoCloseable {
         return running;
     }
 
-    String operatorToken() { return running.await("operator +token ([^ ,]+)").group(1); }
+    String operatorToken() {
+        return running.await("operator +token ([^ ,]+)").group(1);
+    }
 
-/** Frees all names. The members' artifacts, holdings and subscriptions go with them. */
+    /** Frees all names. The members' artifacts, holdings and subscriptions go with them. */
     void removeMembers() {
-        RestPeer operator =
-                new RestPeer(url, "", operatorToken());
+        RestPeer operator = new RestPeer(url, "", operatorToken());
         for (JsonNode member : operator.send("GET", "/peers?limit=1000", null).required("items"))
             operator.send("DELETE", "/peers/" + member.required("name").asString(), null);
     }

@@ -36,9 +36,9 @@ public interface ReadersService {
     Change replace(String artifact, List<String> readers) throws AgentException, IOException;
 
     /** Fails if {@link #replace} would be refused, and changes nothing. Returns the present list. */
-Optional<ReaderList> checkReplace(String artifact, List<String> readers) throws AgentException, IOException;
+    Optional<ReaderList> checkReplace(String artifact, List<String> readers) throws AgentException, IOException;
 
-/** Gives readers to an unused name. Changes nothing and returns empty if the name has ever had a version, readers or writers. */
+    /** Gives readers to an unused name. Changes nothing and returns empty if the name has ever had a version, readers or writers. */
     Optional<ReaderList> create(String artifact, List<String> readers) throws AgentException, IOException;
 
     /** Adds a reader, which makes a public artifact private. */

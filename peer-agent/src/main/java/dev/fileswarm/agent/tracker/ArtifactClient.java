@@ -1,13 +1,13 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.tracker.http.Effect;
-import dev.fileswarm.agent.tracker.http.Delivery;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.agent.tracker.artifact.RemovedVersions;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.artifact.SignedWriters;
+import dev.fileswarm.agent.tracker.http.Delivery;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
@@ -207,19 +207,25 @@ public final class ArtifactClient {
                 version.attributes(),
                 version.signature(),
                 new TagBody(tag.name(), tag.counter(), tag.attributes(), tag.signature()));
-        Delivery delivery = new Delivery(new Query(path(version.owner(), version.name()) + "/versions").causing(moveOf(tag)));
-try {
-tracker.deliver("POST", delivery, body, ExpectedBody.of(VERSION));
-// A repeat succeeds if the version is stored, even if the lost answer said that another tag had taken the counter.
-if (delivery.isInDoubt() && !hasReached(tag)) moveTag(tag);
-} catch (TrackerException e) { if (!(e instanceof TrackerProblemException problem && problem.is(ProblemCode.VERSION_CONFLICT))) throw delivery.failed(e);
-e.markKnown(); // the repeat of a publish that had succeeded would not conflict
-throw e; }
-}
+        Delivery delivery =
+                new Delivery(new Query(path(version.owner(), version.name()) + "/versions").causing(moveOf(tag)));
+        try {
+            tracker.deliver("POST", delivery, body, ExpectedBody.of(VERSION));
+            // A repeat succeeds if the version is stored, even if the lost answer said that another tag had taken the
+            // counter.
+            if (delivery.isInDoubt() && !hasReached(tag)) moveTag(tag);
+        } catch (TrackerException e) {
+            if (!(e instanceof TrackerProblemException problem && problem.is(ProblemCode.VERSION_CONFLICT)))
+                throw delivery.failed(e);
+            e.markKnown(); // the repeat of a publish that had succeeded would not conflict
+            throw e;
+        }
+    }
 
-private boolean hasReached(SignedTag move) throws TrackerException {
-return tags(move.version().owner(), move.version().name()).stream().anyMatch(tag -> tag.name().equals(move.name()) && tag.counter() >= move.counter());
-}
+    private boolean hasReached(SignedTag move) throws TrackerException {
+        return tags(move.version().owner(), move.version().name()).stream()
+                .anyMatch(tag -> tag.name().equals(move.name()) && tag.counter() >= move.counter());
+    }
 
     /** Moves a tag to a stored version. Fails with {@link ProblemCode#VERSION_CONFLICT} if the counter has been used. */
     public void moveTag(SignedTag tag) throws TrackerException {
@@ -240,18 +246,24 @@ return tags(move.version().owner(), move.version().name()).stream().anyMatch(tag
     }
 
     public void removeTag(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        tracker.delete(tagPath(owner, name, tag.name()).causing(onVersions(owner, name, "the tag was removed")), ProblemCode.TAG_NOT_FOUND);
+        tracker.delete(
+                tagPath(owner, name, tag.name()).causing(onVersions(owner, name, "the tag was removed")),
+                ProblemCode.TAG_NOT_FOUND);
     }
 
     /** Removes a version. Without {@code untag}, fails with {@link ProblemCode#VERSION_TAGGED} if a tag points to it. */
     public void removeVersion(PeerName owner, ArtifactName name, long number, boolean untag) throws TrackerException {
         tracker.delete(
-                new Query(path(owner, name) + "/versions/" + number).with("untag", untag).causing(onVersions(owner, name, "v" + number + " was removed")),
+                new Query(path(owner, name) + "/versions/" + number)
+                        .with("untag", untag)
+                        .causing(onVersions(owner, name, "v" + number + " was removed")),
                 ProblemCode.VERSION_NOT_FOUND);
     }
 
     public void remove(PeerName owner, ArtifactName name) throws TrackerException {
-        tracker.delete(new Query(path(owner, name)).causing(onVersions(owner, name, "the artifact was removed")), ProblemCode.ARTIFACT_NOT_FOUND);
+        tracker.delete(
+                new Query(path(owner, name)).causing(onVersions(owner, name, "the artifact was removed")),
+                ProblemCode.ARTIFACT_NOT_FOUND);
     }
 
     /** The artifact's list of writers; empty if its owner has signed none. */
@@ -268,7 +280,9 @@ return tags(move.version().owner(), move.version().name()).stream().anyMatch(tag
     public void setWriters(SignedWriters list) throws TrackerException {
         tracker.send(
                 "PUT",
-                new Query(path(list.owner(), list.name()) + "/writers").causing(Effect.shownBy("the writers were changed", "writers", list.owner() + "/" + list.name())),
+                new Query(path(list.owner(), list.name()) + "/writers")
+                        .causing(Effect.shownBy(
+                                "the writers were changed", "writers", list.owner() + "/" + list.name())),
                 new WritersBody(list.counter(), list.writers(), list.signature()),
                 ExpectedBody.of(WRITERS));
     }
@@ -286,7 +300,8 @@ return tags(move.version().owner(), move.version().name()).stream().anyMatch(tag
             throws TrackerException {
         tracker.send(
                 isDisabled ? "PUT" : "DELETE",
-                new Query(path(owner, name) + "/writers/" + Query.segment(writer) + "/disabled").causing(Effect.safeToRepeat("the writer is disabled")),
+                new Query(path(owner, name) + "/writers/" + Query.segment(writer) + "/disabled")
+                        .causing(Effect.safeToRepeat("the writer is disabled")),
                 null);
     }
 
@@ -328,9 +343,12 @@ return tags(move.version().owner(), move.version().name()).stream().anyMatch(tag
         return changeReaders("POST", owner, name, "/reader-confirmations", null);
     }
 
-    private ReaderList changeReaders(String method, PeerName owner, ArtifactName name, String route, @Nullable Object body) throws TrackerException {
+    private ReaderList changeReaders(
+            String method, PeerName owner, ArtifactName name, String route, @Nullable Object body)
+            throws TrackerException {
         Effect effect = Effect.shownBy("the readers were changed", "readers", owner + "/" + name);
-return tracker.call(method, new Query(path(owner, name) + route).causing(effect), body, Json.type(ReaderList.class));
+        return tracker.call(
+                method, new Query(path(owner, name) + route).causing(effect), body, Json.type(ReaderList.class));
     }
 
     /** A new grant for this machine; empty if it is not a reader. */
@@ -345,16 +363,16 @@ return tracker.call(method, new Query(path(owner, name) + route).causing(effect)
     }
 
     private static Effect moveOf(SignedTag tag) {
-SignedVersion version = tag.version();
-Reference target = new Reference(version.owner(), version.name(), new Reference.Version(version.number()));
-return onVersions(version.owner(), version.name(), tag.name() + " has moved to " + target);
-}
+        SignedVersion version = tag.version();
+        Reference target = new Reference(version.owner(), version.name(), new Reference.Version(version.number()));
+        return onVersions(version.owner(), version.name(), tag.name() + " has moved to " + target);
+    }
 
-private static Effect onVersions(PeerName owner, ArtifactName name, String outcome) {
-return Effect.shownBy(outcome, "versions", owner + "/" + name);
-}
+    private static Effect onVersions(PeerName owner, ArtifactName name, String outcome) {
+        return Effect.shownBy(outcome, "versions", owner + "/" + name);
+    }
 
-private static Query tagPath(PeerName owner, ArtifactName name, String tag) {
+    private static Query tagPath(PeerName owner, ArtifactName name, String tag) {
         return new Query(path(owner, name) + "/tags/" + Query.segment(tag));
     }
 

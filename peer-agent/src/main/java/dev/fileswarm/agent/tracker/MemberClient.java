@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.Answers;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
@@ -66,12 +66,20 @@ public final class MemberClient {
 
     public Invitation.Issued invite(Invitation.Terms terms) throws TrackerException {
         Effect effect = Effect.shownBy("an invitation was created, whose link is lost", "admin invitations");
-return tracker.call("POST", new Query("/invitations").causing(effect.atMostOnce()), terms, Json.type(Invitation.Issued.class));
+        return tracker.call(
+                "POST",
+                new Query("/invitations").causing(effect.atMostOnce()),
+                terms,
+                Json.type(Invitation.Issued.class));
     }
 
     public Invitation.Issued replaceStandingInvitation() throws TrackerException {
         Effect effect = Effect.safeToRepeat("the standing join link was replaced");
-return tracker.call("POST", new Query("/standing-invitation").causing(effect.atMostOnce()), null, Json.type(Invitation.Issued.class));
+        return tracker.call(
+                "POST",
+                new Query("/standing-invitation").causing(effect.atMostOnce()),
+                null,
+                Json.type(Invitation.Issued.class));
     }
 
     public List<Invitation> invitations() throws TrackerException {
@@ -81,7 +89,11 @@ return tracker.call("POST", new Query("/standing-invitation").causing(effect.atM
     /** Revokes the invitation with this id, or {@code standing}. */
     public Invitation revoke(String id) throws TrackerException {
         return tracker.call(
-                "DELETE", new Query("/invitations/" + Query.segment(id)).causing(Effect.safeToRepeat("the invitation was revoked")), null, Json.type(Invitation.class));
+                "DELETE",
+                new Query("/invitations/" + Query.segment(id))
+                        .causing(Effect.safeToRepeat("the invitation was revoked")),
+                null,
+                Json.type(Invitation.class));
     }
 
     /** Lists members by name. The filter holds query parameters. */
@@ -96,7 +108,8 @@ return tracker.call("POST", new Query("/standing-invitation").causing(effect.atM
     public void setInGroup(PeerName name, String group, boolean isInGroup) throws TrackerException {
         tracker.send(
                 isInGroup ? "PUT" : "DELETE",
-                new Query("/members/" + Query.segment(name) + "/groups/" + Query.segment(group)).causing(Effect.safeToRepeat("the groups of " + name + " were changed")),
+                new Query("/members/" + Query.segment(name) + "/groups/" + Query.segment(group))
+                        .causing(Effect.safeToRepeat("the groups of " + name + " were changed")),
                 null);
     }
 
@@ -108,7 +121,10 @@ return tracker.call("POST", new Query("/standing-invitation").causing(effect.atM
     }
 
     public void setBanned(PeerName name, boolean isBanned) throws TrackerException {
-        tracker.send(isBanned ? "PUT" : "DELETE", new Query("/bans/" + Query.segment(name)).causing(Effect.safeToRepeat(name + " is banned")), null);
+        tracker.send(
+                isBanned ? "PUT" : "DELETE",
+                new Query("/bans/" + Query.segment(name)).causing(Effect.safeToRepeat(name + " is banned")),
+                null);
     }
 
     /** Lists the newest entries first. The filter holds query parameters. */

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
@@ -31,7 +31,8 @@ public final class PeopleClient {
     private static final JavaType BLOCK = Json.type(Block.class);
     private static final JavaType BLOCKS = Json.type(Page.class, Block.class);
     private static final JavaType INTRODUCTION = Json.type(Introduction.class);
-private static final Effect SENT = Effect.of("the message was sent", Advice.of("ask a recipient, or send it again, so that it may arrive twice"));
+    private static final Effect SENT = Effect.of(
+            "the message was sent", Advice.of("ask a recipient, or send it again, so that it may arrive twice"));
 
     private final TrackerClient tracker;
 
@@ -49,7 +50,8 @@ private static final Effect SENT = Effect.of("the message was sent", Advice.of("
     public void send(String id, PeerName to, String text) throws TrackerException {
         tracker.send(
                 "POST",
-                new Query("/messages").causing(SENT), Map.of("id", id, "to", to, "text", text),
+                new Query("/messages").causing(SENT),
+                Map.of("id", id, "to", to, "text", text),
                 ExpectedBody.withField("sentAt"));
     }
 
@@ -81,9 +83,11 @@ private static final Effect SENT = Effect.of("the message was sent", Advice.of("
         tracker.delete(blockChange(name), ProblemCode.NOT_BLOCKED);
     }
 
-    private static Query blockChange(PeerName name) { return new Query("/blocks/" + Query.segment(name)).causing(Effect.shownBy(name + " is blocked", "blocks")); }
+    private static Query blockChange(PeerName name) {
+        return new Query("/blocks/" + Query.segment(name)).causing(Effect.shownBy(name + " is blocked", "blocks"));
+    }
 
-/** Where a peer online can be reached; it is told that this one asked. */
+    /** Where a peer online can be reached; it is told that this one asked. */
     public PeerInfo introduce(PeerName to) throws TrackerException {
         Introduction introduction = tracker.post("/introductions", Map.of("to", to), INTRODUCTION);
         return introduction.peer();

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.artifact.Archive;
 import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.Subscriber;
 import dev.fileswarm.agent.tracker.artifact.TagHistory;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -107,13 +107,16 @@ public final class RolloutClient {
 
     /** Ends a pause or a soak. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
     public Rollout promote(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        return control(owner, name, tag, "/promote", "the rollout was promoted"); }
+        return control(owner, name, tag, "/promote", "the rollout was promoted");
+    }
 
-/** These requests name no move or attempt, so a repeat could resume a later halt or end the next version's pause. */
-private Rollout control(PeerName owner, ArtifactName name, Reference.Tag tag, String route, String outcome) throws TrackerException {
-Effect effect = Effect.shownBy(outcome, "rollout status", new Reference(owner, name, tag).toString());
-return tracker.call("POST", new Query(path(owner, name, tag) + route).causing(effect.atMostOnce()), null, ROLLOUT);
-}
+    /** These requests name no move or attempt, so a repeat could resume a later halt or end the next version's pause. */
+    private Rollout control(PeerName owner, ArtifactName name, Reference.Tag tag, String route, String outcome)
+            throws TrackerException {
+        Effect effect = Effect.shownBy(outcome, "rollout status", new Reference(owner, name, tag).toString());
+        return tracker.call(
+                "POST", new Query(path(owner, name, tag) + route).causing(effect.atMostOnce()), null, ROLLOUT);
+    }
 
     /** Whether a machine of the group follows the tag, which need not exist. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
     public boolean hasSubscriberIn(String group, PeerName owner, ArtifactName name, Reference.Tag tag)

@@ -1,8 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.tracker.http.Effect;
-import java.util.Optional;
 import dev.fileswarm.agent.base.model.AgentVersion;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
@@ -13,6 +12,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Proof;
 import dev.fileswarm.protocol.signing.Purpose;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.Set;
 
 /** Registers a name and signs in, by answering the tracker's challenge with the peer's key. Thread-safe. */
@@ -83,16 +83,16 @@ public final class SignOn {
 
     private Session answering(Purpose purpose, PeerName name, Answering answering) throws TrackerException {
         boolean mayReportVersion = true;
-Optional<Effect> unknown = Optional.empty();
+        Optional<Effect> unknown = Optional.empty();
         for (int challenges = 1; ; challenges++) {
             try {
                 Challenge challenge = requireKnown(tracker.challenge(purpose, name));
                 boolean reports = mayReportVersion && TrackerFeature.AGENT_VERSION.isIn(challenge.features());
                 return answering.answer(challenge, reports ? AgentVersion.CURRENT : null);
             } catch (TrackerException failure) {
-unknown.ifPresent(failure::markUnknown);
-unknown = failure.unknownEffect();
-if (!(failure instanceof TrackerProblemException e)) throw failure;
+                unknown.ifPresent(failure::markUnknown);
+                unknown = failure.unknownEffect();
+                if (!(failure instanceof TrackerProblemException e)) throw failure;
                 // During an upgrade, the challenge and its answer may reach trackers of different releases.
                 if (mayReportVersion && e.is(ProblemCode.UNKNOWN_FIELD)) mayReportVersion = false;
                 else if (challenges >= MAX_CHALLENGES || !ANOTHER_CHALLENGE_HELPS.contains(e.code())) throw e;

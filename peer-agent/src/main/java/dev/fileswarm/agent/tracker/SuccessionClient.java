@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -71,7 +71,8 @@ public final class SuccessionClient {
     }
 
     public Review review(String invitation) throws TrackerException {
-        return tracker.postAsNobody(new Query("/succession-reviews"), Map.of("joinSecret", invitation), Json.type(Review.class));
+        return tracker.postAsNobody(
+                new Query("/succession-reviews"), Map.of("joinSecret", invitation), Json.type(Review.class));
     }
 
     /** Replaces the owner's key. Fails with {@link ProblemCode#VERSION_CONFLICT} if the review's state is outdated. */
@@ -85,7 +86,7 @@ public final class SuccessionClient {
                 change.formerSignature(),
                 state);
         Effect effect = Effect.safeToRepeat("the key of " + change.owner() + " was replaced");
-tracker.postAsNobody(new Query(path(change.owner())).causing(effect), body, Json.type(SignedSuccession.class));
+        tracker.postAsNobody(new Query(path(change.owner())).causing(effect), body, Json.type(SignedSuccession.class));
     }
 
     private static String path(PeerName owner) {

@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.tracker;
 
-import dev.fileswarm.agent.tracker.http.Effect;
-import dev.fileswarm.agent.tracker.http.Delivery;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.tracker.http.Answers;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
+import dev.fileswarm.agent.tracker.http.Delivery;
+import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.ExpectedBody;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
@@ -251,7 +251,11 @@ public final class TrackerClient implements AutoCloseable {
 
     /** Changes where this peer can be reached; null leaves a value as it is. */
     public PeerInfo update(PeerName self, Integer tcpPort, Integer udpPort, String host) throws TrackerException {
-        return call("PATCH", peerPath(self).causing(Effect.safeToRepeat("the address was changed")), new UpdateBody(tcpPort, udpPort, host), PEER);
+        return call(
+                "PATCH",
+                peerPath(self).causing(Effect.safeToRepeat("the address was changed")),
+                new UpdateBody(tcpPort, udpPort, host),
+                PEER);
     }
 
     /**
@@ -371,13 +375,13 @@ public final class TrackerClient implements AutoCloseable {
         return call("POST", new Query(path), body, type);
     }
 
-    
-
     /** Deletes; when the request had to be sent again, it is no fault that the thing is gone already. */
     void delete(Query query, String goneCode) throws TrackerException {
         Delivery delivery = new Delivery(query);
-try { deliver("DELETE", delivery, null, ExpectedBody.NONE); } catch (TrackerProblemException e) {
-if (!(delivery.isInDoubt() && e.is(goneCode))) throw e;
+        try {
+            deliver("DELETE", delivery, null, ExpectedBody.NONE);
+        } catch (TrackerProblemException e) {
+            if (!(delivery.isInDoubt() && e.is(goneCode))) throw e;
         }
     }
 
@@ -392,27 +396,34 @@ if (!(delivery.isInDoubt() && e.is(goneCode))) throw e;
 
     TrackerHttp.Answer send(String method, Query query, Object body, ExpectedBody expected) throws TrackerException {
         if (!query.isRepeatable()) info(); // so that its only try goes to a working tracker, over a live connection
-return deliver(method, new Delivery(query), body, expected);
-}
+        return deliver(method, new Delivery(query), body, expected);
+    }
 
-TrackerHttp.Answer deliver(String method, Delivery delivery, Object body, ExpectedBody expected) throws TrackerException {
-byte[] json = body == null ? null : Json.write(body);
-String used = token;
-try {
-TrackerHttp.Answer answer = http.send(method, delivery, json, used, expected);
-boolean isRenewed = answer.status() == TrackerProblemException.UNAUTHORIZED && !Answers.isForeign(answer) && renewal.await(used);
-return Answers.requireOk(isRenewed ? http.send(method, delivery, json, token, expected) : answer);
-} catch (TrackerException e) { throw delivery.failed(e); }
-}
+    TrackerHttp.Answer deliver(String method, Delivery delivery, Object body, ExpectedBody expected)
+            throws TrackerException {
+        byte[] json = body == null ? null : Json.write(body);
+        String used = token;
+        try {
+            TrackerHttp.Answer answer = http.send(method, delivery, json, used, expected);
+            boolean isRenewed = answer.status() == TrackerProblemException.UNAUTHORIZED
+                    && !Answers.isForeign(answer)
+                    && renewal.await(used);
+            return Answers.requireOk(isRenewed ? http.send(method, delivery, json, token, expected) : answer);
+        } catch (TrackerException e) {
+            throw delivery.failed(e);
+        }
+    }
 
     /** What leads to a token needs none, and a former one would be refused. */
     <T> T postAsNobody(Query query, Object body, JavaType type) throws TrackerException {
-Delivery delivery = new Delivery(query);
-try {
-TrackerHttp.Answer answer = http.send("POST", delivery, Json.write(body), null, ExpectedBody.of(type));
-return Answers.read(Answers.requireOk(answer), type);
-} catch (TrackerException e) { throw delivery.failed(e); }
-}
+        Delivery delivery = new Delivery(query);
+        try {
+            TrackerHttp.Answer answer = http.send("POST", delivery, Json.write(body), null, ExpectedBody.of(type));
+            return Answers.read(Answers.requireOk(answer), type);
+        } catch (TrackerException e) {
+            throw delivery.failed(e);
+        }
+    }
 
     private static Query peerPath(PeerName name) {
         return new Query("/peers/" + Query.segment(name));

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -36,12 +36,14 @@ public final class AgentHomes {
         return tracker;
     }
 
-/** Runs {@code inbox}, which prints each message once, until it has printed the text. Returns all that it has printed. */
-public static String awaitInbox(CommandLineRunner user, String text) {
-StringBuilder inbox = new StringBuilder();
-await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(inbox.append(user.run("inbox").out())).contains(text));
-return inbox.toString().strip();
-}
+    /** Runs {@code inbox}, which prints each message once, until it has printed the text. Returns all that it has printed. */
+    public static String awaitInbox(CommandLineRunner user, String text) {
+        StringBuilder inbox = new StringBuilder();
+        await().atMost(Duration.ofSeconds(20))
+                .untilAsserted(
+                        () -> assertThat(inbox.append(user.run("inbox").out())).contains(text));
+        return inbox.toString().strip();
+    }
 
     /** A home whose agent is online. */
     public CommandLineRunner online(String name) throws IOException {

@@ -409,40 +409,47 @@ class TrackerClientTest {
     }
 
     @ParameterizedTest
-@ValueSource(ints = {0, 200, 500, 503, 504})
-void a_request_for_one_try_goes_to_no_other_tracker_after_an_unclear_answer(int status) throws IOException {
-register();
-fake.interceptOutsideContract(request -> request.getMethod().equals("GET") ? null : unclear(status));
-try (FakeTracker second = FakeTracker.start(); TrackerClient both = client(fake.url(), second.url())) {
-both.useToken(client.token());
+    @ValueSource(ints = {0, 200, 500, 503, 504})
+    void a_request_for_one_try_goes_to_no_other_tracker_after_an_unclear_answer(int status) throws IOException {
+        register();
+        fake.interceptOutsideContract(request -> request.getMethod().equals("GET") ? null : unclear(status));
+        try (FakeTracker second = FakeTracker.start();
+                TrackerClient both = client(fake.url(), second.url())) {
+            both.useToken(client.token());
 
-TrackerException failure = catchThrowableOfType(TrackerException.class, new MemberClient(both)::replaceStandingInvitation);
+            TrackerException failure =
+                    catchThrowableOfType(TrackerException.class, new MemberClient(both)::replaceStandingInvitation);
 
-assertThat(failure.unknownEffect()).isPresent();
-assertThat(fake.requests()).containsOnlyOnce("POST /api/v1/standing-invitation");
-assertThat(second.requests()).isEmpty();
-}
-}
+            assertThat(failure.unknownEffect()).isPresent();
+            assertThat(fake.requests()).containsOnlyOnce("POST /api/v1/standing-invitation");
+            assertThat(second.requests()).isEmpty();
+        }
+    }
 
-@ParameterizedTest
-@CsvSource({"0, false", "1, true", "99, true"})
-void a_failure_leaves_the_effect_unknown_only_after_a_lost_answer(int losses, boolean isUnknown) throws TrackerException {
-register();
-AtomicInteger left = new AtomicInteger(losses);
-fake.interceptOutsideContract(_ -> left.getAndDecrement() > 0 ? unclear(0) : FakeTracker.problem(403, "banned", "no"));
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true", "99, true"})
+    void a_failure_leaves_the_effect_unknown_only_after_a_lost_answer(int losses, boolean isUnknown)
+            throws TrackerException {
+        register();
+        AtomicInteger left = new AtomicInteger(losses);
+        fake.interceptOutsideContract(
+                _ -> left.getAndDecrement() > 0 ? unclear(0) : FakeTracker.problem(403, "banned", "no"));
 
-TrackerException failure = catchThrowableOfType(TrackerException.class, () -> client.people().send("id", ALICE, "hi"));
+        TrackerException failure = catchThrowableOfType(
+                TrackerException.class, () -> client.people().send("id", ALICE, "hi"));
 
-assertThat(failure.unknownEffect().isPresent()).isEqualTo(isUnknown);
-}
+        assertThat(failure.unknownEffect().isPresent()).isEqualTo(isUnknown);
+    }
 
-/** A proxy's page, or a closed connection for status 0. */
-private static MockResponse unclear(int status) {
-if (status != 0) return FakeTracker.json(status, "text/html", "maintenance");
-return new MockResponse.Builder().onResponseStart(new SocketEffect.CloseSocket(true, false, false)).build();
-}
+    /** A proxy's page, or a closed connection for status 0. */
+    private static MockResponse unclear(int status) {
+        if (status != 0) return FakeTracker.json(status, "text/html", "maintenance");
+        return new MockResponse.Builder()
+                .onResponseStart(new SocketEffect.CloseSocket(true, false, false))
+                .build();
+    }
 
-@Test
+    @Test
     void withdrawing_what_was_never_offered_is_a_fault() throws TrackerException {
         register();
 

@@ -1,17 +1,17 @@
 package dev.fileswarm.agent.cli.access;
 
-import java.util.Optional;
-import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ReadersService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Option;
@@ -34,17 +34,23 @@ public final class ReaderOptions {
     /** Sets the readers if the option was given. Call this before the push, so that no version is public in between. */
     public void apply(AgentService agent, String artifact, Output output) throws AgentException, IOException {
         if (!lists.isEmpty()) report(agent.readers().replace(artifact, readers()), output, /* describes= */ true);
-}
+    }
 
-/** Reports the readers that a push has set. A terminal's result line names them too. */
-public static void reportAfterPush(AgentService agent, ArtifactVersion pushed, Optional<ReaderList> former, Output output) throws IOException {
-boolean hadPublicVersions = former.isEmpty() && pushed.number() > 1;
-try {
-agent.readers().find(pushed.owner() + "/" + pushed.name()).map(list -> new ReadersService.Change(list, former.orElse(null), hadPublicVersions)).ifPresent(change -> report(change, output, !output.isForPerson()));
-} catch (AgentException e) { output.warn("the readers are set, but cannot be listed: " + e.getMessage()); }
-}
+    /** Reports the readers that a push has set. A terminal's result line names them too. */
+    public static void reportAfterPush(
+            AgentService agent, ArtifactVersion pushed, Optional<ReaderList> former, Output output) throws IOException {
+        boolean hadPublicVersions = former.isEmpty() && pushed.number() > 1;
+        try {
+            agent.readers()
+                    .find(pushed.owner() + "/" + pushed.name())
+                    .map(list -> new ReadersService.Change(list, former.orElse(null), hadPublicVersions))
+                    .ifPresent(change -> report(change, output, !output.isForPerson()));
+        } catch (AgentException e) {
+            output.warn("the readers are set, but cannot be listed: " + e.getMessage());
+        }
+    }
 
-private static void report(ReadersService.Change change, Output output, boolean describes) {
+    private static void report(ReadersService.Change change, Output output, boolean describes) {
         if (describes) output.note(describe(change.list()));
         warn(change, output);
         warnOfStale(change.list(), output);

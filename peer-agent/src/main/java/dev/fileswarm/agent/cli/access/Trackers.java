@@ -64,10 +64,12 @@ public final class Trackers {
     }
 
     /** The route to the trackers, with the certificate authorities of the command's environment. */
-public static TrackerProxy proxy(Invocation invocation) { return chooseProxy(invocation).trusting(invocation.surroundings().environment()); }
+    public static TrackerProxy proxy(Invocation invocation) {
+        return chooseProxy(invocation).trusting(invocation.surroundings().environment());
+    }
 
-/** FILESWARM_PROXY, else the setting {@code proxy}, else none. */
-private static TrackerProxy chooseProxy(Invocation invocation) {
+    /** FILESWARM_PROXY, else the setting {@code proxy}, else none. */
+    private static TrackerProxy chooseProxy(Invocation invocation) {
         String variable = invocation
                 .surroundings()
                 .environment()

@@ -28,11 +28,11 @@ final class TrackerFailures {
     private TrackerFailures() {}
 
     static CommandFailure of(TrackerException failure, Surroundings surroundings, GlobalOptions options) {
-CommandFailure error = ofCause(failure, surroundings, options);
-return failure.unknownEffect().map(error::leavingUnknown).orElse(error);
-}
+        CommandFailure error = ofCause(failure, surroundings, options);
+        return failure.unknownEffect().map(error::leavingUnknown).orElse(error);
+    }
 
-private static CommandFailure ofCause(TrackerException failure, Surroundings surroundings, GlobalOptions options) {
+    private static CommandFailure ofCause(TrackerException failure, Surroundings surroundings, GlobalOptions options) {
         return switch (failure) {
             case TrackerProblemException problem -> ofProblem(problem, new Invocation(surroundings, options));
             case TrackerUnreachableException gone -> ofUnreachable(gone, new Invocation(surroundings, options));

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.process;
 
-import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.http.Effect;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -105,9 +105,11 @@ public final class CommandFailure extends RuntimeException {
     }
 
     /** Adds that the command may have had its effect, and how to check. */
-public CommandFailure leavingUnknown(Effect effect) { return reworded(effect.unknownAfter(getMessage()), why, effect.check()); }
+    public CommandFailure leavingUnknown(Effect effect) {
+        return reworded(effect.unknownAfter(getMessage()), why, effect.check());
+    }
 
-public CommandFailure withAdvice(Advice advice) {
+    public CommandFailure withAdvice(Advice advice) {
         return reworded(getMessage(), why, advice);
     }
 

@@ -49,11 +49,13 @@ final class CheckRequest {
     private final Supplier<SSLSocketFactory> tls;
 
     /** Loaded by the first HTTPS check. Only Java's default context presents the client certificate of its key store. */
-private static final class DefaultTls {
-static final SSLSocketFactory SOCKETS = System.getProperty("javax.net.ssl.keyStore") == null ? Authorities.of(System.getenv()).sockets() : (SSLSocketFactory) SSLSocketFactory.getDefault();
-}
+    private static final class DefaultTls {
+        static final SSLSocketFactory SOCKETS = System.getProperty("javax.net.ssl.keyStore") == null
+                ? Authorities.of(System.getenv()).sockets()
+                : (SSLSocketFactory) SSLSocketFactory.getDefault();
+    }
 
-CheckRequest(URI url) {
+    CheckRequest(URI url) {
         this(url, () -> DefaultTls.SOCKETS);
     }
 

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.hub;
 
-import dev.fileswarm.agent.base.tls.Authorities;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.tls.Authorities;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -44,8 +44,7 @@ final class HubHttp implements AutoCloseable {
                 .readTimeout(READ_TIMEOUT)
                 .proxySelector(proxies)
                 .proxyAuthenticator(proxies::authenticate);
-        CertificateBundle.configure(
-                builder, environment, Authorities.VARIABLES, ErrorCode.BAD_HUB_SETTING);
+        CertificateBundle.configure(builder, environment, Authorities.VARIABLES, ErrorCode.BAD_HUB_SETTING);
         this.client = builder.build();
     }
 

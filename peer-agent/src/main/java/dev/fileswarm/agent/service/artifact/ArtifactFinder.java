@@ -57,7 +57,8 @@ public final class ArtifactFinder {
     /** Explains the tracker's refusal of a request about a reference, with advice that names the artifact. */
     public AgentException explain(TrackerException failure, Reference reference) {
         AgentException general = TrackerProblems.of(failure);
-        if (!(failure instanceof TrackerProblemException problem) || failure.unknownEffect().isPresent()) return general;
+        if (!(failure instanceof TrackerProblemException problem)
+                || failure.unknownEffect().isPresent()) return general;
         String artifact = ShellWord.of(reference.withSelector(Reference.Tag.LATEST));
         Advice listVersions = Advice.of("list the versions: ").command("versions " + artifact);
         Advice advice = switch (problem.code()) {

@@ -15,12 +15,17 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record PushConsent(
-        boolean named, boolean ifCurrent, @Nullable List<String> accepted, @Nullable List<String> readers) {
+        boolean named,
+        boolean ifCurrent,
+        @Nullable List<String> accepted,
+        @Nullable List<String> readers) {
     public static final PushConsent OF_SCRIPT = new PushConsent(/* named= */ true, /* ifCurrent= */ false, null);
 
-    public PushConsent(boolean named, boolean ifCurrent, @Nullable List<String> accepted) { this(named, ifCurrent, accepted, null); }
+    public PushConsent(boolean named, boolean ifCurrent, @Nullable List<String> accepted) {
+        this(named, ifCurrent, accepted, null);
+    }
 
-public PushConsent accepting(List<String> concerns) {
+    public PushConsent accepting(List<String> concerns) {
         return new PushConsent(named, ifCurrent, List.copyOf(concerns), readers);
     }
 }

@@ -35,11 +35,13 @@ public final class TrackerProblems {
     }
 
     public static AgentException of(TrackerException failure) {
-AgentException error = ofCause(failure);
-return failure.unknownEffect().map(effect -> error.reworded(effect.unknownAfter(error.getMessage()), effect.check())).orElse(error);
-}
+        AgentException error = ofCause(failure);
+        return failure.unknownEffect()
+                .map(effect -> error.reworded(effect.unknownAfter(error.getMessage()), effect.check()))
+                .orElse(error);
+    }
 
-private static AgentException ofCause(TrackerException failure) {
+    private static AgentException ofCause(TrackerException failure) {
         return switch (failure) {
             case TrackerProblemException problem ->
                 AgentException.relayed(

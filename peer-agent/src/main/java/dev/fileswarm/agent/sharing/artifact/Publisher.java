@@ -281,9 +281,10 @@ final class Publisher {
             try {
                 return change.run();
             } catch (TrackerProblemException e) {
-                // After a lost answer, the move may have been made. Signing it again would undo the one that followed it.
-if (e.unknownEffect().isPresent()) throw e;
-if (!e.is(ProblemCode.VERSION_CONFLICT) || attempt == MAX_ATTEMPTS) throw e;
+                // After a lost answer, the move may have been made. Signing it again would undo the one that followed
+                // it.
+                if (e.unknownEffect().isPresent()) throw e;
+                if (!e.is(ProblemCode.VERSION_CONFLICT) || attempt == MAX_ATTEMPTS) throw e;
             }
         }
     }

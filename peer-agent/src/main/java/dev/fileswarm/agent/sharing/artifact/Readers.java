@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.sharing.artifact;
 
-import dev.fileswarm.agent.tracker.http.ProblemCode;
-import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.ReadersService;
@@ -11,7 +9,9 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -73,29 +73,34 @@ public final class Readers implements ReadersService {
     }
 
     @Override
-public Optional<ReaderList> checkReplace(String artifact, List<String> readers) throws AgentException {
-TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
-return call(parse(artifact), (owner, name) -> {
-// A writer may only repeat the list, so the request itself is the check.
-if (!owner.equals(self)) return Optional.of(tracker.artifacts().setReaders(owner, name, readers));
-Optional<ReaderList> present = read(owner, name);
-List<ReaderList.Reader> listed = present.map(ReaderList::readers).orElse(List.of());
-for (String reader : readers) {
-if (!reader.startsWith("@") && listed.stream().noneMatch(one -> one.name().equalsIgnoreCase(reader))) requireMachine(reader);
-}
-return present;
-});
-}
+    public Optional<ReaderList> checkReplace(String artifact, List<String> readers) throws AgentException {
+        TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
+        return call(parse(artifact), (owner, name) -> {
+            // A writer may only repeat the list, so the request itself is the check.
+            if (!owner.equals(self)) return Optional.of(tracker.artifacts().setReaders(owner, name, readers));
+            Optional<ReaderList> present = read(owner, name);
+            List<ReaderList.Reader> listed = present.map(ReaderList::readers).orElse(List.of());
+            for (String reader : readers) {
+                if (!reader.startsWith("@")
+                        && listed.stream().noneMatch(one -> one.name().equalsIgnoreCase(reader)))
+                    requireMachine(reader);
+            }
+            return present;
+        });
+    }
 
-private void requireMachine(String name) throws TrackerException, AgentException {
-try { tracker.peer(new PeerName(name)); } catch (TrackerProblemException e) {
-if (!e.is(ProblemCode.UNKNOWN_PEER)) throw e;
-AgentException unknown = TrackerProblems.of(e);
-throw unknown.reworded("No machine is named '" + name + "'. For a group, write @" + name + ".", unknown.advice());
-}
-}
+    private void requireMachine(String name) throws TrackerException, AgentException {
+        try {
+            tracker.peer(new PeerName(name));
+        } catch (TrackerProblemException e) {
+            if (!e.is(ProblemCode.UNKNOWN_PEER)) throw e;
+            AgentException unknown = TrackerProblems.of(e);
+            throw unknown.reworded(
+                    "No machine is named '" + name + "'. For a group, write @" + name + ".", unknown.advice());
+        }
+    }
 
-@Override
+    @Override
     public synchronized Optional<ReaderList> create(String artifact, List<String> readers) throws AgentException {
         TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
         boolean isUsed = call(
@@ -153,20 +158,27 @@ throw unknown.reworded("No machine is named '" + name + "'. For a group, write @
             TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
             ReaderList former = read(owner, name).orElse(null);
             ReaderList list = edit.run(owner, name);
-try {
-read(owner, name); // records the new state
-grants.renew(new Reference(owner, name, Reference.Tag.LATEST));
-return new Change(list, former, former == null && tracker.artifacts().sequence(owner, name).lastNumber() > 0);
-} catch (TrackerException e) { throw afterChange(TrackerProblems.of(e)); }
+            try {
+                read(owner, name); // records the new state
+                grants.renew(new Reference(owner, name, Reference.Tag.LATEST));
+                return new Change(
+                        list,
+                        former,
+                        former == null
+                                && tracker.artifacts().sequence(owner, name).lastNumber() > 0);
+            } catch (TrackerException e) {
+                throw afterChange(TrackerProblems.of(e));
+            }
         });
     }
 
     /** Adds to the failure of a later step that the new readers apply. */
-public static AgentException afterChange(AgentException failure) {
-return failure.reworded("the readers are set, but the next step failed: " + failure.getMessage(), failure.advice());
-}
+    public static AgentException afterChange(AgentException failure) {
+        return failure.reworded(
+                "the readers are set, but the next step failed: " + failure.getMessage(), failure.advice());
+    }
 
-private <T> T call(Reference artifact, Call<T> call) throws AgentException {
+    private <T> T call(Reference artifact, Call<T> call) throws AgentException {
         return TrackerProblems.explaining(
                 () -> call.run(Objects.requireNonNullElse(artifact.owner(), self), artifact.name()));
     }

@@ -3,21 +3,10 @@ package dev.fileswarm.agent.sharing.http;
 import dev.fileswarm.agent.base.tls.Authorities;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import java.io.BufferedInputStream;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import okhttp3.OkHttpClient;
 
 /** Trusts the authorities in the PEM file that the environment names, as behind a proxy that inspects TLS. */
@@ -41,10 +30,10 @@ public final class CertificateBundle {
                         "set it to a PEM file, or unset it");
             }
         }
-    trust(client, Authorities.of(environment));
-}
+        trust(client, Authorities.of(environment));
+    }
 
-private static void trust(OkHttpClient.Builder client, Authorities authorities) {
-client.sslSocketFactory(authorities.sockets(), authorities.manager());
+    private static void trust(OkHttpClient.Builder client, Authorities authorities) {
+        client.sslSocketFactory(authorities.sockets(), authorities.manager());
     }
 }

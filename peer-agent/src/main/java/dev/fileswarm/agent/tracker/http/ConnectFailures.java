@@ -65,8 +65,6 @@ public final class ConnectFailures {
                 + answer.demand().map(demand -> ": " + demand.what()).orElse("");
     }
 
-    
-
     static boolean isTimeOut(IOException failure) {
         return failure instanceof InterruptedIOException
                 && !Thread.currentThread().isInterrupted();

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.tracker.http;
 
-import java.util.Optional;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Builds a path with its query. Parameters whose value is null are left out. */
 public final class Query {
     private final StringBuilder text;
     private char separator = '?';
-private Effect effect;
+    private Effect effect;
 
     public Query(String path) {
         text = new StringBuilder("/api/v1").append(path);
@@ -22,14 +22,21 @@ private Effect effect;
     }
 
     /** Declares what the request changes. */
-public Query causing(Effect newEffect) { effect = newEffect; return this; }
+    public Query causing(Effect newEffect) {
+        effect = newEffect;
+        return this;
+    }
 
-public Optional<Effect> effect() { return Optional.ofNullable(effect); }
+    public Optional<Effect> effect() {
+        return Optional.ofNullable(effect);
+    }
 
-/** Whether the request may arrive twice. */
-public boolean isRepeatable() { return effect == null || effect.isRepeatable(); }
+    /** Whether the request may arrive twice. */
+    public boolean isRepeatable() {
+        return effect == null || effect.isRepeatable();
+    }
 
-/** Makes foreign text one segment of a path. */
+    /** Makes foreign text one segment of a path. */
     public static String segment(Object value) {
         return encode(value.toString());
     }

@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.tracker.http;
 
 import dev.fileswarm.agent.base.tls.Authorities;
-import okio.BufferedSink;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import okhttp3.Call;
 import okhttp3.ConnectionSpec;
 import okhttp3.Interceptor;
@@ -20,6 +18,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import okio.BufferedSink;
 import okio.BufferedSource;
 
 /**
@@ -36,7 +35,7 @@ public final class TrackerHttp implements AutoCloseable {
 
     private volatile List<TrackerAddress> addresses;
     private final TrackerProxy proxy;
-private final CallPolicy policy;
+    private final CallPolicy policy;
     private volatile RetryListener listener;
     private final OkHttpClient plain;
     private final Map<TrackerAddress, OkHttpClient> clients = new ConcurrentHashMap<>();
@@ -47,7 +46,7 @@ private final CallPolicy policy;
         if (addresses.isEmpty()) throw new IllegalArgumentException("at least one address of a tracker is needed");
         this.addresses = List.copyOf(addresses);
         this.proxy = proxy;
-this.policy = policy;
+        this.policy = policy;
         this.listener = listener;
         // Without TLS it need not read all authorities that this machine trusts, which takes longer than most calls.
         this.plain = proxy.configure(new OkHttpClient.Builder())
@@ -96,7 +95,7 @@ this.policy = policy;
             int status,
             byte[] body,
             long retryAfterMillis,
-            
+
             ExpectedBody expected,
             Optional<ProxyDemand> demand) {
         boolean isSuccess() {
@@ -147,7 +146,8 @@ this.policy = policy;
                     last = e;
                     failures.put(address, ConnectFailures.explain(address, e));
                 }
-                if (closed || !delivery.maySendAgain() || Thread.currentThread().isInterrupted()) throw unreachable(asked, failures, last);
+                if (closed || !delivery.maySendAgain() || Thread.currentThread().isInterrupted())
+                    throw unreachable(asked, failures, last);
             }
             if (untrusted != null && failures.isEmpty()) throw untrusted;
             if (attempt < policy.tries()) pause(asked, failures, attempt, last, unavailable);
@@ -186,14 +186,11 @@ this.policy = policy;
     }
 
     private Answer once(
-            TrackerAddress address,
-            String method,
-            Delivery delivery, byte[] body, String token,
-            ExpectedBody expected)
+            TrackerAddress address, String method, Delivery delivery, byte[] body, String token, ExpectedBody expected)
             throws IOException {
         boolean needsBody = method.equals("POST") || method.equals("PATCH") || method.equals("PUT");
         RequestBody sent = body != null ? RequestBody.create(body, JSON) : needsBody ? RequestBody.EMPTY : null;
-if (!delivery.query().isRepeatable()) sent = new OneShotBody(sent);
+        if (!delivery.query().isRepeatable()) sent = new OneShotBody(sent);
         Request.Builder request = new Request.Builder()
                 .url(address.url() + delivery.query())
                 .header("Accept", "application/json, application/problem+json")
@@ -202,8 +199,8 @@ if (!delivery.query().isRepeatable()) sent = new OneShotBody(sent);
         request.tag(Delivery.class, delivery);
         try (Response response = execute(clients.get(address).newCall(request.build()))) {
             Answer answer = answer(address, response, expected);
-delivery.answered(answer);
-return answer;
+            delivery.answered(answer);
+            return answer;
         } catch (IOException e) {
             failed(address, e);
             throw e;
@@ -229,8 +226,7 @@ return answer;
         return answer(address, response, ExpectedBody.NONE);
     }
 
-    private static Answer answer(TrackerAddress address, Response response, ExpectedBody expected)
-            throws IOException {
+    private static Answer answer(TrackerAddress address, Response response, ExpectedBody expected) throws IOException {
         return new Answer(
                 address,
                 response.code(),
@@ -243,26 +239,40 @@ return answer;
     /** OkHttp itself repeats a request whose pooled connection turns out to be dead. */
     private static Response countSending(Interceptor.Chain chain) throws IOException {
         Delivery delivery = chain.request().tag(Delivery.class);
-if (delivery != null) delivery.sending();
+        if (delivery != null) delivery.sending();
         return chain.proceed(chain.request());
     }
 
     /** Keeps OkHttp from repeating a request that it has begun to send. */
-private static final class OneShotBody extends RequestBody {
-private final RequestBody body;
+    private static final class OneShotBody extends RequestBody {
+        private final RequestBody body;
 
-OneShotBody(RequestBody body) { this.body = body; }
+        OneShotBody(RequestBody body) {
+            this.body = body;
+        }
 
-@Override public boolean isOneShot() { return true; }
+        @Override
+        public boolean isOneShot() {
+            return true;
+        }
 
-@Override public MediaType contentType() { return body.contentType(); }
+        @Override
+        public MediaType contentType() {
+            return body.contentType();
+        }
 
-@Override public long contentLength() throws IOException { return body.contentLength(); }
+        @Override
+        public long contentLength() throws IOException {
+            return body.contentLength();
+        }
 
-@Override public void writeTo(BufferedSink sink) throws IOException { body.writeTo(sink); }
-}
+        @Override
+        public void writeTo(BufferedSink sink) throws IOException {
+            body.writeTo(sink);
+        }
+    }
 
-/** OkHttp lets an InterruptedException through undeclared, as it waits for the first of several addresses of a host. */
+    /** OkHttp lets an InterruptedException through undeclared, as it waits for the first of several addresses of a host. */
     public static Response execute(Call call) throws IOException {
         try {
             return call.execute();
@@ -328,8 +338,11 @@ OneShotBody(RequestBody body) { this.body = body; }
     private OkHttpClient client(OkHttpClient plain, TrackerAddress address) {
         if (!address.secure()) return plain;
         OkHttpClient.Builder secure = plain.newBuilder().connectionSpecs(List.of(ConnectionSpec.MODERN_TLS));
-        if (address.pin() == null) { Authorities authorities = proxy.authorities();
-return secure.sslSocketFactory(authorities.sockets(), authorities.manager()).build(); }
+        if (address.pin() == null) {
+            Authorities authorities = proxy.authorities();
+            return secure.sslSocketFactory(authorities.sockets(), authorities.manager())
+                    .build();
+        }
         PinnedTrust trust = new PinnedTrust(address.pin());
         return secure.sslSocketFactory(trust.socketFactory(), trust)
                 .hostnameVerifier((host, session) -> true) // the pinned key alone decides

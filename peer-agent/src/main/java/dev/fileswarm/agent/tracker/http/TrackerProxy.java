@@ -1,13 +1,9 @@
 package dev.fileswarm.agent.tracker.http;
 
 import dev.fileswarm.agent.base.tls.Authorities;
-import java.util.Map;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
-import java.net.Socket;
-import javax.net.SocketFactory;
+import java.util.Map;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import org.jspecify.annotations.NullMarked;
@@ -26,16 +22,27 @@ public final class TrackerProxy {
 
     private final Map<String, String> environment;
 
-private TrackerProxy(@Nullable Proxy proxy) { this(proxy, Map.of()); }
+    private TrackerProxy(@Nullable Proxy proxy) {
+        this(proxy, Map.of());
+    }
 
-private TrackerProxy(@Nullable Proxy proxy, Map<String, String> environment) { this.proxy = proxy; this.environment = environment; }
+    private TrackerProxy(@Nullable Proxy proxy, Map<String, String> environment) {
+        this.proxy = proxy;
+        this.environment = environment;
+    }
 
-/** The same route, which also trusts the authorities that these variables name. */
-public TrackerProxy trusting(Map<String, String> variables) { return new TrackerProxy(proxy, variables); }
+    /** The same route, which also trusts the authorities that these variables name. */
+    public TrackerProxy trusting(Map<String, String> variables) {
+        return new TrackerProxy(proxy, variables);
+    }
 
-public boolean isDirect() { return Proxy.NO_PROXY.equals(proxy); }
+    public boolean isDirect() {
+        return Proxy.NO_PROXY.equals(proxy);
+    }
 
-Authorities authorities() { return Authorities.of(environment); }
+    Authorities authorities() {
+        return Authorities.of(environment);
+    }
 
     /**
      * Parses {@code http://HOST:PORT}, {@code system} or {@code none}.
@@ -55,5 +62,4 @@ Authorities authorities() { return Authorities.of(environment); }
     OkHttpClient.Builder configure(OkHttpClient.Builder client) {
         return new TrackerSockets(TrackerSockets::isGone).configure(client.proxy(proxy));
     }
-
 }

@@ -1,16 +1,11 @@
 package dev.fileswarm.agent.tracker.http;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import mockwebserver3.MockResponse;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
-import dev.fileswarm.agent.cli.CommandLineRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerInfo;
@@ -23,16 +18,21 @@ import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.tls.HandshakeCertificates;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -145,39 +145,53 @@ class TrackerRouteTest {
     }
 
     @Test
-void a_tracker_with_a_private_authority_is_joined_if_the_environment_names_it(@TempDir Path folder) throws IOException {
-HeldCertificate authority = new HeldCertificate.Builder().certificateAuthority(0).build();
-HeldCertificate leaf = new HeldCertificate.Builder().signedBy(authority).addSubjectAlternativeName("127.0.0.1").build();
-Path bundle = Files.writeString(folder.resolve("ca.pem"), authority.certificatePem());
-try (FakeTracker tracker = FakeTracker.start(); MockWebServer ingress = new MockWebServer()) {
-ingress.useHttps(new HandshakeCertificates.Builder().heldCertificate(leaf).build().sslSocketFactory());
-ingress.setDispatcher(tracker.dispatcher());
-ingress.start(InetAddress.getLoopbackAddress(), 0);
-String[] join = {"join", "https://127.0.0.1:" + ingress.getPort(), "--name", "anna"};
-CommandLineRunner anna = new CommandLineRunner(folder);
+    void a_tracker_with_a_private_authority_is_joined_if_the_environment_names_it(@TempDir Path folder)
+            throws IOException {
+        HeldCertificate authority =
+                new HeldCertificate.Builder().certificateAuthority(0).build();
+        HeldCertificate leaf = new HeldCertificate.Builder()
+                .signedBy(authority)
+                .addSubjectAlternativeName("127.0.0.1")
+                .build();
+        Path bundle = Files.writeString(folder.resolve("ca.pem"), authority.certificatePem());
+        try (FakeTracker tracker = FakeTracker.start();
+                MockWebServer ingress = new MockWebServer()) {
+            ingress.useHttps(new HandshakeCertificates.Builder()
+                    .heldCertificate(leaf)
+                    .build()
+                    .sslSocketFactory());
+            ingress.setDispatcher(tracker.dispatcher());
+            ingress.start(InetAddress.getLoopbackAddress(), 0);
+            String[] join = {"join", "https://127.0.0.1:" + ingress.getPort(), "--name", "anna"};
+            CommandLineRunner anna = new CommandLineRunner(folder);
 
-assertThat(anna.run(join).err()).contains("not signed by an authority");
-assertThat(anna.with("SSL_CERT_FILE", bundle.toString()).run(join).out()).contains("registered as anna");
-}
-}
+            assertThat(anna.run(join).err()).contains("not signed by an authority");
+            assertThat(anna.with("SSL_CERT_FILE", bundle.toString()).run(join).out())
+                    .contains("registered as anna");
+        }
+    }
 
-@Test
-void a_connection_is_reused_until_the_machine_loses_its_address() throws Exception {
-AtomicBoolean isGone = new AtomicBoolean();
-OkHttpClient client = new TrackerSockets(_ -> isGone.get()).configure(new OkHttpClient.Builder()).build();
-try (MockWebServer server = new MockWebServer()) {
-server.start(InetAddress.getLoopbackAddress(), 0);
-for (int connection : List.of(0, 0, 1)) {
-isGone.set(connection == 1);
-server.enqueue(new MockResponse.Builder().build());
-client.newCall(new Request.Builder().url(server.url("/")).build()).execute().close();
-assertThat(server.takeRequest().getConnectionIndex()).isEqualTo(connection);
-}
-}
-assertThat(MachineAddresses.routable()).noneMatch(TrackerSockets::isGone);
-}
+    @Test
+    void a_connection_is_reused_until_the_machine_loses_its_address() throws Exception {
+        AtomicBoolean isGone = new AtomicBoolean();
+        OkHttpClient client = new TrackerSockets(_ -> isGone.get())
+                .configure(new OkHttpClient.Builder())
+                .build();
+        try (MockWebServer server = new MockWebServer()) {
+            server.start(InetAddress.getLoopbackAddress(), 0);
+            for (int connection : List.of(0, 0, 1)) {
+                isGone.set(connection == 1);
+                server.enqueue(new MockResponse.Builder().build());
+                client.newCall(new Request.Builder().url(server.url("/")).build())
+                        .execute()
+                        .close();
+                assertThat(server.takeRequest().getConnectionIndex()).isEqualTo(connection);
+            }
+        }
+        assertThat(MachineAddresses.routable()).noneMatch(TrackerSockets::isGone);
+    }
 
-private static TrackerInfo info(String url, TrackerProxy proxy) throws TrackerException {
+    private static TrackerInfo info(String url, TrackerProxy proxy) throws TrackerException {
         try (TrackerClient client =
                 new TrackerClient(List.of(TrackerAddress.parse(url)), proxy, ONE_TRY, RetryListener.NONE)) {
             return client.info();

@@ -124,7 +124,7 @@ public final class JoinCommand extends Command {
             else requireSecret(parsed, info);
         } catch (TrackerUnreachableException e) {
             if (e.unknownEffect().isPresent()) throw e;
-throw unreachable(parsed, e);
+            throw unreachable(parsed, e);
         }
         boolean isSameCluster =
                 info.trackerId().equals(config().text("tracker-id").orElse(null));

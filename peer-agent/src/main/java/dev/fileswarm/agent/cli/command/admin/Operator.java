@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.admin;
 
-import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Trackers;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.machine.Machine;
 import dev.fileswarm.protocol.TrackerFeature;
@@ -90,7 +90,11 @@ final class Operator implements AutoCloseable {
         boolean isOverridden = folder != null && invocation.options().tracker != null;
         TrackerClient opened = own.isEmpty() || isOverridden
                 ? invocation.tracker()
-                : new TrackerClient(List.of(own.getFirst()), TrackerProxy.DIRECT.trusting(invocation.surroundings().environment()), CallPolicy.QUICK, invocation::tellRetry);
+                : new TrackerClient(
+                        List.of(own.getFirst()),
+                        TrackerProxy.DIRECT.trusting(invocation.surroundings().environment()),
+                        CallPolicy.QUICK,
+                        invocation::tellRetry);
         tracker = opened;
         List<String> outdated;
         try {

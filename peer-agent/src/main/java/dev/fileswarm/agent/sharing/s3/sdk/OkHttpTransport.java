@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.s3.sdk;
 
 import dev.fileswarm.agent.base.tls.Authorities;
-import java.util.stream.Stream;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.sharing.http.CertificateBundle;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
 import okhttp3.MediaType;

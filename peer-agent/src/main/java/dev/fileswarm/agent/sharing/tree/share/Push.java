@@ -144,7 +144,8 @@ final class Push implements AutoCloseable {
     }
 
     /** Records the copy as pending, and then sends the signed version and the tag's move to the tracker. */
-    PublishedVersion publish(ScanResult scan, PushReview history, TagMoves moves, Optional<String> salt) throws AgentException, IOException {
+    PublishedVersion publish(ScanResult scan, PushReview history, TagMoves moves, Optional<String> salt)
+            throws AgentException, IOException {
         ScanSummary summary = scan.summary();
         VersionDraft draft = new VersionDraft(
                 scan.id().toString(),
@@ -181,9 +182,7 @@ final class Push implements AutoCloseable {
             });
         } catch (AgentException e) {
             if (pending == null) throw e;
-            throw e.reworded(
-                    e.getMessage() + "; repeating the command is safe",
-                    e.advice());
+            throw e.reworded(e.getMessage() + "; repeating the command is safe", e.advice());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.sharing.artifact.Readers;
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -24,6 +23,7 @@ import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
+import dev.fileswarm.agent.sharing.artifact.Readers;
 import dev.fileswarm.agent.sharing.tree.work.Disclosure;
 import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.agent.sharing.tree.work.PrivateFolders;
@@ -45,9 +45,9 @@ import org.jspecify.annotations.Nullable;
 /** Pushes a folder or a file: scans it, publishes the version, and serves it. Thread-safe. */
 public final class TreePublisher {
     /** Stands for the salt of an artifact that is about to become private. No version has it, so none is a base for a patch. */
-private static final String FUTURE_SALT = "";
+    private static final String FUTURE_SALT = "";
 
-private final SharedTrees trees;
+    private final SharedTrees trees;
     private final Artifacts artifacts;
     private final ShrinkGuard shrinkGuard;
     private final PatchBases patchBases;
@@ -74,8 +74,10 @@ private final SharedTrees trees;
                 FolderScans.options(request.exclude(), request.links()).withRehash(request.rehash());
         Path source = resolveSource(request, target);
         PeerName signer = artifacts.moves().requireWritable(target);
-        boolean becomesPrivate = request.consent().readers() != null && artifacts.readers().find(request.name()).isEmpty();
-Optional<String> salt = becomesPrivate ? Optional.of(FUTURE_SALT) : artifacts.readers().saltForPush(target.reference());
+        boolean becomesPrivate = request.consent().readers() != null
+                && artifacts.readers().find(request.name()).isEmpty();
+        Optional<String> salt =
+                becomesPrivate ? Optional.of(FUTURE_SALT) : artifacts.readers().saltForPush(target.reference());
         try (Push push = new Push(trees, patchBases, request, target, source, salt, supervisor, listener)) {
             ScanResult scan = push.scan(listing);
             try (ScannedFolder scanned =
@@ -88,7 +90,9 @@ Optional<String> salt = becomesPrivate ? Optional.of(FUTURE_SALT) : artifacts.re
                 // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
                 try (Library.Registration _ = trees.expect(scan.body())) {
                     List<String> readers = request.consent().readers();
-published = readers == null ? push.publish(scan, history, artifacts.moves(), salt) : publishTo(readers, target, push, scan, history);
+                    published = readers == null
+                            ? push.publish(scan, history, artifacts.moves(), salt)
+                            : publishTo(readers, target, push, scan, history);
                     push.serve(scan, published);
                 }
                 push.cache(scan);
@@ -104,16 +108,21 @@ published = readers == null ? push.publish(scan, history, artifacts.moves(), sal
     }
 
     /** Sets the readers after the checks, so that a refused push keeps them, and before the version, so that it is never public. */
-private PublishedVersion publishTo(List<String> readers, PushTarget target, Push push, ScanResult scan, PushReview history) throws AgentException, IOException {
-artifacts.readers().replace(artifactOf(target), readers);
-try {
-Optional<String> salt = artifacts.readers().saltForPush(target.reference());
-if (salt.isEmpty()) throw ErrorCode.READERS_NOT_FOUND.exception("the tracker has lost them again", "repeat the command");
-return push.publish(scan, history, artifacts.moves(), salt);
-} catch (AgentException e) { throw Readers.afterChange(e); }
-}
+    private PublishedVersion publishTo(
+            List<String> readers, PushTarget target, Push push, ScanResult scan, PushReview history)
+            throws AgentException, IOException {
+        artifacts.readers().replace(artifactOf(target), readers);
+        try {
+            Optional<String> salt = artifacts.readers().saltForPush(target.reference());
+            if (salt.isEmpty())
+                throw ErrorCode.READERS_NOT_FOUND.exception("the tracker has lost them again", "repeat the command");
+            return push.publish(scan, history, artifacts.moves(), salt);
+        } catch (AgentException e) {
+            throw Readers.afterChange(e);
+        }
+    }
 
-/** Scans and reviews as {@link #push} does, and keeps nothing. */
+    /** Scans and reviews as {@link #push} does, and keeps nothing. */
     public PushPreview preview(PushRequest request, boolean addsReaders, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         PushTarget target = parseTarget(request.name());

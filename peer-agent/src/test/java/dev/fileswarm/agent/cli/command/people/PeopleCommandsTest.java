@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.command.people;
 
-import dev.fileswarm.agent.cli.AgentHomes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
@@ -13,7 +13,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -144,7 +143,8 @@ class PeopleCommandsTest {
         fails(anna.run("private", "start", "bob"), 1, "already open");
         assertThat(anna.run("private", "say", "bob", "only", "you").status()).isZero();
         assertThat(anna.run("private", "bob", "and", "so", "on").status()).isZero();
-        assertThat(AgentHomes.awaitInbox(bob, "and so on")).contains("anna has opened a private link", "anna (private): only you");
+        assertThat(AgentHomes.awaitInbox(bob, "and so on"))
+                .contains("anna has opened a private link", "anna (private): only you");
         assertThat(anna.run("private", "stop", "bob").status()).isZero();
         fails(anna.run("private", "say", "bob", "x"), 3, "no private link");
         fails(anna.run("private", "start", "carol"), 5, "peer-offline");
@@ -202,8 +202,6 @@ class PeopleCommandsTest {
                         && runner.run("status").out().contains("connected"));
         return runner;
     }
-
-    
 
     private static void fails(CommandLineRunner.Ran ran, int status, String said) {
         assertThat(ran.status()).as(ran.err()).isEqualTo(status);

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.share;
 
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
@@ -78,19 +77,22 @@ class PrivateOffersTest {
     }
 
     @Test
-void a_refused_push_leaves_the_readers_as_they_were() throws IOException {
-write("study/.env", "PASSWORD=x");
-succeed(anna, "push", "study");
+    void a_refused_push_leaves_the_readers_as_they_were() throws IOException {
+        write("study/.env", "PASSWORD=x");
+        succeed(anna, "push", "study");
 
-assertThat(anna.run("push", "study", "--strict", "--readers", "ben").err()).contains("nothing was pushed");
-assertThat(anna.run("readers", "study").out()).doesNotContain("ben");
+        assertThat(anna.run("push", "study", "--strict", "--readers", "ben").err())
+                .contains("nothing was pushed");
+        assertThat(anna.run("readers", "study").out()).doesNotContain("ben");
 
-assertThat(anna.run("push", "study", "--readers", "ben").err()).contains("and ben can read it", "earlier versions were public");
-assertThat(anna.run("push", "study", "--strict", "--readers", "carl").err()).contains("nothing was pushed");
-assertThat(anna.run("readers", "study").out()).contains("ben").doesNotContain("carl");
-}
+        assertThat(anna.run("push", "study", "--readers", "ben").err())
+                .contains("and ben can read it", "earlier versions were public");
+        assertThat(anna.run("push", "study", "--strict", "--readers", "carl").err())
+                .contains("nothing was pushed");
+        assertThat(anna.run("readers", "study").out()).contains("ben").doesNotContain("carl");
+    }
 
-@Test
+    @Test
     void other_readers_and_other_files_get_other_artifacts_and_withdraw_ends_all() throws IOException {
         write("pay.txt", "one");
         write("old/pay.txt", "two");
