@@ -4,6 +4,7 @@ import ctypes
 import http.client
 import json
 import os
+import re
 import shutil
 import signal
 import struct
@@ -215,7 +216,7 @@ class RoutedNetwork(Network):
 
 
 class Agents:
-    """A tracker on host 0, and an agent on each other host; that on host 1 offers the files."""
+    """A closed tracker with HTTPS on host 0, and an agent on each other host; that on host 1 offers the files."""
 
     def __init__(self, network, work):
         self.network, self.work = network, work
@@ -224,14 +225,17 @@ class Agents:
 
     def start(self, files):
         network, work = self.network, self.work
-        self.environment()
+        os.environ["FILESWARM_NO_BUILD"] = "1"
+        os.environ.pop("FILESWARM_TRACKER", None)  # it would override the tracker that the homes join
         tracker_log = open(os.path.join(work, "tracker.log"), "w")
         tracker = self.processes[0] = network.start(0, [
-            FILESWARM, "tracker", "--bind", network.address(0), "--open", "--insecure-http", "--port", "8420", "--management-port", "0",
+            self.launchers.get(0, FILESWARM), "tracker", "--bind", network.address(0), "--port", "8420", "--management-port", "0",
             "--data", os.path.join(work, "tracker")], tracker_log)
         self.await_line(os.path.join(work, "tracker.log"), "tracker listening on", tracker)
+        with open(tracker_log.name) as log:
+            self.link = re.search(r"join link +(https://\S+)", log.read())[1]
         for host in range(1, network.hosts):
-            subprocess.run(self.on(host, "register", self.peer(host), "-q"), check=True)
+            subprocess.run(self.on(host, "join", self.link, "--name", self.peer(host), "-q"), check=True)
         for host in range(1, network.hosts):
             self.launch(host)
         for host in range(1, network.hosts):
@@ -242,10 +246,6 @@ class Agents:
             event = json.loads(line)
             if event["type"] == "offered":
                 self.contents[event["share"]["path"]] = event["share"]["content"]
-
-    def environment(self):
-        os.environ["FILESWARM_TRACKER"] = f"http://{self.network.address(0)}:8420"
-        os.environ["FILESWARM_NO_BUILD"] = "1"
 
     @staticmethod
     def peer(host):
