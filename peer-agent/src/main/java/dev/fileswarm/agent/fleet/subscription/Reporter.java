@@ -96,6 +96,7 @@ final class Reporter {
         Map<Follower, Follower.Snapshot> snapshots = new HashMap<>();
         for (Follower follower : followers.ofTags()) {
             Follower.Snapshot snapshot = follower.snapshot();
+            if (!isRegistered && follower.hasJustBegun(PROGRESS_INTERVAL)) continue;
             snapshots.put(follower, snapshot);
             Optional<Report> report = reportOf(follower, snapshot);
             report.ifPresent(reports::add);

@@ -86,6 +86,11 @@ public final class Sharing implements Library.Announcements, SharedFilesListener
     }
 
     @Override
+    public Library.Registration batch() {
+        return announcer.defer(System.nanoTime())::close;
+    }
+
+    @Override
     public void gone(ContentId content) {
         announcer.drop(content);
         pool.holdingChanged(content);

@@ -35,6 +35,11 @@ public final class Library {
         void verified(ContentId content, Scope scope, ChunkIndex chunk);
 
         void gone(ContentId content);
+
+        /** The changes until the result is closed may reach the tracker in one request. */
+        default Registration batch() {
+            return () -> {};
+        }
     }
 
     /** Lasts until it is closed. */
@@ -87,6 +92,11 @@ public final class Library {
         add(hold);
         announce(hold.content());
         return () -> withdraw(hold);
+    }
+
+    /** See {@link Announcements#batch}. */
+    public Registration batch() {
+        return announcements.batch();
     }
 
     /** Notes that a hold of the content is about to be added. Close the result once it has been, or has failed. */

@@ -6,11 +6,16 @@ import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +40,7 @@ class SmallUpdatesTest extends SubscriberFixture {
 
         assertThat(synced)
                 .filteredOn(path -> !path.endsWith("catalogue.mv")) // periodic tasks also write it
-                .hasSizeLessThanOrEqualTo(18);
+                .hasSizeLessThanOrEqualTo(16);
         assertThat(synced)
                 .containsSubsequence(
                         "homes/ben/store/catalogue.mv",
@@ -44,8 +49,62 @@ class SmallUpdatesTest extends SubscriberFixture {
                         "into/versions/STAGING/content",
                         "into/versions",
                         "into/.fileswarm",
-                        "into",
-                        "into/.fileswarm");
+                        "into");
+    }
+
+    @Test
+    void the_verdict_of_a_hook_is_durable_before_live() throws Exception {
+        subscribe(5, "true");
+        await(State.LIVE, 2);
+
+        assertThat(syncsOfUpdate()).containsSubsequence("into/versions", "into", "into/.fileswarm");
+    }
+
+    @Test
+    void a_version_stays_live_and_served_if_a_power_cut_loses_all_that_was_not_synced() throws Exception {
+        Path state = into.resolve(".fileswarm/state.json");
+        Path pending = folder.resolve("pending.json");
+        subscribe(5, "cp " + state + " " + pending);
+        rollOut("three");
+        String duringSwitch = Files.readString(pending);
+        subscribe(5, null);
+        agents.stop("anna");
+        agents.stop("ben");
+        Files.writeString(state, duringSwitch);
+        Map<Path, byte[]> manifests = new HashMap<>();
+        try (Stream<Path> files = Files.walk(agents.home("ben"))) {
+            for (Path file : files.filter(path -> path.endsWith("manifest")).toList()) {
+                manifests.put(file, Files.readAllBytes(file));
+                Files.write(file, new byte[0]);
+            }
+        }
+
+        agents.agent("ben").goOn();
+
+        await(State.LIVE, 3);
+        assertThat(current()).isEqualTo("three");
+        assertThat(manifests).hasSize(3);
+        Awaitility.await()
+                .untilAsserted(() ->
+                        manifests.forEach((file, bytes) -> assertThat(file).hasBinaryContent(bytes)));
+    }
+
+    @Test
+    void an_update_that_prunes_takes_one_announcement_of_each_machine_and_one_report() throws Exception {
+        subscribe(2, null);
+        // An update that is slow, as on a busy machine, rightly tells its progress.
+        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            int before = agents.tracker.requests().size();
+            rollOut("after " + before);
+            Thread.sleep(500); // longer than the pause between two announcements
+
+            assertThat(requestsSince(before))
+                    .filteredOn(line -> line.contains("/announcements"))
+                    .hasSize(2);
+            assertThat(requestsSince(before))
+                    .filteredOn(line -> line.contains("/subscriber-reports"))
+                    .hasSize(1);
+        });
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus.Leftover;
+import dev.fileswarm.agent.tracker.presence.Announcer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -51,6 +52,7 @@ public final class KeptVersions {
 
     private long lastSealed;
     private boolean wasSealedWhole;
+    private Announcer.Deferral deferral = () -> {};
 
     public KeptVersions(
             SubscribedFolder folder,
@@ -72,9 +74,21 @@ public final class KeptVersions {
         return retention;
     }
 
+    /** Whether a switch waits for no hook, check or consumer. */
+    public boolean switchesAtOnce() {
+        return !subscription.judgesSwitches() && !subscription.attachable();
+    }
+
+    /** Lets the tracker hear what {@link #stage} has held back. */
+    public void announce() {
+        deferral.close();
+        deferral = () -> {};
+    }
+
     /** Applies the retention rule, serves the versions that stay, and returns what it had to leave. */
     public List<Leftover> prune(Set<Long> wanted) throws IOException, InterruptedException {
         List<Leftover> leftovers = retention.prune(wanted);
+        announce();
         store.inventory().reconcile(folder);
         return leftovers;
     }
@@ -86,6 +100,21 @@ public final class KeptVersions {
      * @param wanted the numbers of the versions that must stay
      */
     public Changes stage(ArtifactVersion version, Set<Long> wanted, Downloader downloader)
+            throws AgentException, IOException, InterruptedException {
+        if (folder.state().versions().stream().anyMatch(kept -> kept.condition() == Condition.COMPLETE))
+            deferral = store.deferAnnouncements();
+        try {
+            return stageMakingRoom(version, wanted, downloader);
+        } finally {
+            // A version that is about to be pruned leaves in the same announcement.
+            boolean prunesNext = !subscription.archive()
+                    && switchesAtOnce()
+                    && folder.state().versions().size() > subscription.storage().keep();
+            if (!prunesNext) announce();
+        }
+    }
+
+    private Changes stageMakingRoom(ArtifactVersion version, Set<Long> wanted, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         retention.stopUnfinished(wanted);
         try {
@@ -134,10 +163,7 @@ public final class KeptVersions {
     public Changes checkLive(ArtifactVersion live, boolean wasChecked, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         // Sealing has checked every file a moment ago, and no hook has run since.
-        if (live.number() == lastSealed
-                && wasSealedWhole
-                && !subscription.judgesSwitches()
-                && !subscription.attachable()) return Changes.NONE;
+        if (live.number() == lastSealed && wasSealedWhole && switchesAtOnce()) return Changes.NONE;
         Version version = folder.state().find(live.number()).orElseThrow();
         try (VersionFiles files = store.filesOf(version)) {
             if (files == null && wasChecked && Files.exists(folder.rootOf(version))) return Changes.NONE;

@@ -103,7 +103,8 @@ public final class Retention {
         store.deleteFiles(version);
         store.stopServing(version);
         boolean isGone = VersionFiles.deleteIfEmpty(folder.folderOf(version.number()));
-        folder.save(
+        // If the entry comes back after a power cut, the next pass removes it again.
+        folder.saveRepeatable(
                 isGone
                         ? folder.state().without(version.number())
                         : folder.state().with(version.in(Condition.REMNANT)));

@@ -48,6 +48,12 @@ final class StateFile {
 
     /** Replaces the text durably. Fails if the folder is gone, as with its disk. */
     void write(String text) throws IOException {
+        replace(text);
+        PlainFiles.forceFolder(folder);
+    }
+
+    /** The same, but a power cut may bring back an earlier text, as far as the last {@link #write}. */
+    void replace(String text) throws IOException {
         if (!Files.isDirectory(folder))
             throw StoreException.of(new NoSuchFileException(file.toString()), "write", file);
         try {
@@ -56,7 +62,6 @@ final class StateFile {
             if (e.kind() != StoreException.Kind.DISK_FULL) throw e;
             replaceWith(findSpare().orElseThrow(() -> e), text);
         }
-        PlainFiles.forceFolder(folder);
         reserve();
     }
 

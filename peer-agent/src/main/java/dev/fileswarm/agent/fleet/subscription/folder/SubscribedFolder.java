@@ -231,6 +231,13 @@ public final class SubscribedFolder implements AutoCloseable {
         state = next;
     }
 
+    /** Saves the end of a step that is safe to repeat. A power cut may undo this, and then equals a crash just before it. */
+    public void saveRepeatable(FolderRecord next) throws IOException {
+        if (!next.equals(saved)) stateFile.replace(StoredJson.text(next));
+        saved = next;
+        state = next;
+    }
+
     /** Leaves a change to the next {@link #save} or to {@link #close}. Only for what a later pass can find out again. */
     public void saveLater(FolderRecord next) {
         state = next;

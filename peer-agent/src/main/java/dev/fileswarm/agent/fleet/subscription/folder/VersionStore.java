@@ -92,6 +92,10 @@ public final class VersionStore {
         return subscription.storage().umaskToApply();
     }
 
+    Announcer.Deferral deferAnnouncements() {
+        return trees.announcer().defer(System.nanoTime());
+    }
+
     HardLinkPolicy hardLinkPolicy() {
         if (subscription.storage().noHardLinks()) return HardLinkPolicy.NONE;
         return subscription.archive() ? HardLinkPolicy.ALL : HardLinkPolicy.EXCEPT_ONNX;
@@ -172,7 +176,7 @@ public final class VersionStore {
                 .filter(other -> Files.exists(folder.rootOf(other)))
                 .findFirst();
         if (base.isEmpty()) return download(wanted, version, base, downloader);
-        try (Announcer.Deferral _ = trees.announcer().defer(System.nanoTime())) {
+        try {
             return download(wanted, version, base, downloader);
         } catch (KeptFileDamagedException e) {
 

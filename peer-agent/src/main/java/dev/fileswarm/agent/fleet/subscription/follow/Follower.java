@@ -25,7 +25,9 @@ import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Health;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,10 @@ public final class Follower extends FolderWorker {
 
     @GuardedBy("this")
     private @Nullable Refusal refusal;
+
+    /** When the goal has changed, as long as nothing since then needs a report at once. */
+    @GuardedBy("this")
+    private @Nullable Long quietSinceNanos;
 
     /** What the tracker has acknowledged last. */
     private volatile @Nullable Snapshot reported;
@@ -95,6 +101,9 @@ public final class Follower extends FolderWorker {
     @GuardedBy("this")
     private void enter(SubscriberState next) {
         boolean isNews = next.isNewsSince(state);
+        if (isNews) quietSinceNanos = null;
+        else if (!Objects.equals(next.goal(), state.goal()) && state.status().cause() == Cause.LIVE && isReported())
+            quietSinceNanos = System.nanoTime();
         state = next;
         activity.setObsolete(SubscriberMachine.isObsolete(next));
         if (isNews) context.onChange().run();
@@ -149,6 +158,11 @@ public final class Follower extends FolderWorker {
         } catch (AgentException | IOException unreadable) {
             return Optional.empty(); // the first pass reports the reason
         }
+    }
+
+    /** Whether the only thing to report is an update that has begun within this time. A small one is live by then. */
+    public synchronized boolean hasJustBegun(Duration time) {
+        return refusal == null && quietSinceNanos != null && System.nanoTime() - quietSinceNanos < time.toNanos();
     }
 
     public void markReported(Snapshot acknowledged) {

@@ -209,11 +209,23 @@ final class Performer implements AutoCloseable {
 
     private void save(FolderRecord record, boolean isRequired) throws IOException {
         try {
-            folder().save(record);
+            if (endsPlainSwitch(record)) folder().saveRepeatable(record);
+            else folder().save(record);
         } catch (StoreException e) {
             if (isRequired) throw e;
             log.warn("cannot record the state of {}: {}", worker.path(), e.getMessage());
         }
+    }
+
+    /**
+     * The pending switch and its link are durable, and a start completes such a switch without the tracker. Only a hook or a check has a
+     * verdict that a power cut could lose.
+     */
+    private boolean endsPlainSwitch(FolderRecord next) {
+        return versions().switchesAtOnce()
+                && folder().state().pending() != null
+                && next.pending() == null
+                && next.failure() == null;
     }
 
     private void link(@Nullable Long version) throws IOException, InterruptedException {
@@ -269,6 +281,7 @@ final class Performer implements AutoCloseable {
     }
 
     private void closeFolder() {
+        if (pass != null) pass.versions().announce();
         try {
             if (pass != null) pass.folder().close();
         } catch (IOException e) {

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -149,11 +150,18 @@ record CopyFolder(Path path) {
                 manifestFile(), manifest.slice(0, manifest.content().layout().chunkCount()));
     }
 
+    /** Repairs a damaged manifest, if the copy has all block hashes. */
     Manifest readManifest(ContentId body) throws IOException {
         try {
             return Manifests.prove(body, Files.readAllBytes(manifestFile()));
         } catch (UnprovenException e) {
-            throw new IOException(manifestFile() + " is damaged", e);
+            try (BlockHashFile hashes = BlockHashFile.openReadOnly(metadata().blockHashes())) {
+                Manifest manifest = hashes.manifest(body);
+                writeManifest(manifest);
+                return manifest;
+            } catch (IOException unrepaired) {
+                throw new IOException(manifestFile() + " is damaged", unrepaired);
+            }
         }
     }
 
@@ -192,8 +200,14 @@ record CopyFolder(Path path) {
 
     /** Makes the metadata durable, before the record refers to it. */
     void sync() throws IOException {
+        SteadyFile.sync(manifestFile());
+        syncExceptManifest();
+    }
+
+    /** Enough for a copy with all block hashes: {@link #readManifest} proves the manifest, and computes it again after a power cut. */
+    void syncExceptManifest() throws IOException {
         for (Path file :
-                List.of(metadata().index(), metadata().blockHashes(), metadata().identities(), manifestFile())) {
+                List.of(metadata().index(), metadata().blockHashes(), metadata().identities())) {
             SteadyFile.sync(file);
         }
         for (Path optional : List.of(metadata().cuts(), snapshotIdentities())) {

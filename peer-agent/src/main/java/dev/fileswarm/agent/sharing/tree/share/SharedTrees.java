@@ -190,6 +190,7 @@ public final class SharedTrees implements AutoCloseable {
         List<SharedTree> moved = movedTo(
                 Path.of(copy.path()),
                 other -> other.artifact().equals(copy.artifact()) && copy.replacesInSamePlace(other));
+        boolean isPushed = copy.origin() != TreeCopy.Origin.DOWNLOADED;
         List<SharedTree> obsolete;
         synchronized (this) {
             obsolete = served.stream()
@@ -202,10 +203,15 @@ public final class SharedTrees implements AutoCloseable {
             RetiredCopies retired = RetiredCopies.of(tree, served);
             retired.shareCache();
             retired.retire();
-            serve(tree);
+            // If the index went ahead, the body would wait for the next announcement. A download has announced both
+            // already.
+            try (Library.Registration _ = isPushed ? library.batch() : () -> {}) {
+                serve(tree);
+                obsolete.forEach(this::stopServing);
+            }
         }
-        obsolete.forEach(this::remove);
-        if (copy.origin() != TreeCopy.Origin.DOWNLOADED) pushListener.run();
+        obsolete.forEach(tree -> delete(tree.folder()));
+        if (isPushed) pushListener.run();
     }
 
     /** Serves the copies of a folder from its new path. */

@@ -121,7 +121,10 @@ public final class TreeSeeder {
             folder.writeManifest(hashes.fill(metadata));
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
-            folder.sync();
+            boolean isWholeVersion =
+                    arrival.request().hardLinks() != null && arrival.present().selectsAll();
+            if (isWholeVersion) folder.syncExceptManifest();
+            else folder.sync();
             trees.add(
                     TreeCopy.downloaded(
                             arrival.request(),
