@@ -109,6 +109,12 @@ public final class PresenceState {
         if (isAwayPause) notBeforeNanos = nowNanos;
     }
 
+    /** Whether the agent has no confirmed session, although the tracker has not refused it. */
+    public boolean isReconnecting() {
+        boolean isRefused = isToldLost && toldRefusal != null;
+        return !isRefused && (!isSignedIn || failures > 0);
+    }
+
     public boolean isSignInNext(long nowNanos) {
         return !isSignedIn && nowNanos >= notBeforeNanos;
     }

@@ -12,4 +12,9 @@ public interface TokenRenewal {
      * @return whether there is another now
      */
     boolean await(String ended);
+
+    /** Whether only an outage keeps the client from having a good token. */
+    default boolean isDelayed() {
+        return false;
+    }
 }

@@ -17,6 +17,7 @@ import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerHttp;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.TrackerProxy;
+import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.machine.Ban;
 import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.NameReuse;
@@ -405,13 +406,20 @@ public final class TrackerClient implements AutoCloseable {
         String used = token;
         try {
             TrackerHttp.Answer answer = http.send(method, delivery, json, used, expected);
-            boolean isRenewed = answer.status() == TrackerProblemException.UNAUTHORIZED
-                    && !Answers.isForeign(answer)
-                    && renewal.await(used);
-            return Answers.requireOk(isRenewed ? http.send(method, delivery, json, token, expected) : answer);
+            if (needsToken(answer) && renewal.await(used)) answer = http.send(method, delivery, json, token, expected);
+            if (needsToken(answer) && renewal.isDelayed()) {
+                var attempt = new TrackerUnreachableException.Attempt(
+                        answer.from(), "the agent is still signing in", "repeat the command in a moment");
+                throw new TrackerUnreachableException(List.of(attempt), null);
+            }
+            return Answers.requireOk(answer);
         } catch (TrackerException e) {
             throw delivery.failed(e);
         }
+    }
+
+    private static boolean needsToken(TrackerHttp.Answer answer) {
+        return answer.status() == TrackerProblemException.UNAUTHORIZED && !Answers.isForeign(answer);
     }
 
     /** What leads to a token needs none, and a former one would be refused. */

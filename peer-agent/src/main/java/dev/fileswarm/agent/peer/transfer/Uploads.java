@@ -102,6 +102,9 @@ final class Uploads {
         } catch (FileInDoubtException e) {
             return new Answer(busy(job), true);
         } catch (IOException | RuntimeException e) {
+            // A download that is given up closes its files under its readers.
+            if (sources.find(job.content(), scope) == null)
+                return refuse(job, RefuseReason.UNKNOWN_CONTENT, "not shared here");
             log.warn("Cannot read {} for {}: {}", job.content().shortForm(), peer, e.toString());
             return refuse(job, RefuseReason.READ_FAILED, "cannot read it");
         } finally {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.tracker.PresenceState;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.Signer;
+import dev.fileswarm.agent.tracker.TokenRenewal;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.PeerName;
@@ -75,7 +76,7 @@ public final class Presence implements AutoCloseable {
      */
     public static Presence start(TrackerClient tracker, Identity identity, long epoch, PresenceListener listener) {
         Presence presence = new Presence(tracker, identity, epoch, listener);
-        tracker.renewTokens(presence::awaitToken);
+        tracker.renewTokens(presence.new Renewal());
         presence.thread.start();
         return presence;
     }
@@ -119,6 +120,18 @@ public final class Presence implements AutoCloseable {
             tracker.signOut();
         } catch (TrackerException e) {
             log.info("Cannot sign out: {}", e.getMessage());
+        }
+    }
+
+    private final class Renewal implements TokenRenewal {
+        @Override
+        public boolean await(String ended) {
+            return awaitToken(ended);
+        }
+
+        @Override
+        public boolean isDelayed() {
+            return Thread.currentThread() != thread && !isClosed && loop.isReconnecting();
         }
     }
 

@@ -29,6 +29,7 @@ final class PresenceLoop {
     private volatile boolean isCheckAsked;
     private volatile boolean isTokenAsked;
     private volatile boolean isSignInNext;
+    private volatile boolean isReconnecting = true;
 
     PresenceLoop(
             PresenceState state,
@@ -62,6 +63,7 @@ final class PresenceLoop {
             case ANNOUNCE -> announce(now);
             case WAIT -> {}
         }
+        isReconnecting = state.isReconnecting();
         isSignInNext = state.isSignInNext(nanoClock.getAsLong());
         return state.wakeNanos(announcer.dueNanos(nanoClock.getAsLong()));
     }
@@ -79,6 +81,10 @@ final class PresenceLoop {
     /** Whether it is still worth waiting for what was {@linkplain #askForToken asked for}. */
     boolean isTokenDue() {
         return isTokenAsked || isSignInNext;
+    }
+
+    boolean isReconnecting() {
+        return isReconnecting;
     }
 
     /** From now on failures are not told: they come from calls that were cut off. */

@@ -9,6 +9,8 @@ import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.wire.Blocks;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.HashesRequest;
+import dev.fileswarm.agent.peer.wire.Refuse;
+import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.peer.wire.Request;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -140,6 +143,28 @@ class UploadsTest {
             asker = new Asker(alice, bob, broken);
             assertThat(asker.answerTo(asker.request(0))).endsWith("READ_FAILED");
         }
+    }
+
+    @Test
+    void aSourceThatIsClosedDuringAReadIsNoDiskFailure() throws Exception {
+        MemorySource closed = failing(6, new IOException("Stream Closed"));
+        AtomicReference<ContentSource> shared = new AtomicReference<>(closed);
+        UploadGate gate = new UploadGate(8, () -> 2, 1, LONG, Duration.ofSeconds(1), Clock.system());
+        Uploads uploads = new Uploads(
+                (_, _) -> shared.getAndSet(null),
+                _ -> false,
+                gate,
+                new UploadLedger(PoolListener.NONE, Clock.system(), LONG));
+        ServeJob job = new ServeJob.OfBlocks(new Request(1, closed.content(), new BlockRun(new ChunkIndex(0), 0, 1)));
+
+        var answer = uploads.answer(
+                new PeerName("alice"),
+                Scope.PUBLIC,
+                job,
+                ByteBuffer.allocate(Blocks.MAX_DATA_BYTES),
+                Integer.MAX_VALUE);
+
+        assertThat(((Refuse) answer.frame()).reason()).isEqualTo(RefuseReason.UNKNOWN_CONTENT);
     }
 
     @Test

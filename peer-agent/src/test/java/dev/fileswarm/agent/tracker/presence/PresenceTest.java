@@ -12,6 +12,7 @@ import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.agent.tracker.offer.NewOffer;
@@ -209,6 +210,19 @@ class PresenceTest {
                 .isInstanceOfSatisfying(
                         TrackerProblemException.class,
                         problem -> assertThat(problem.isTokenEnded()).isTrue());
+    }
+
+    @Test
+    void a_call_fails_as_in_an_outage_while_an_outage_delays_the_sign_in() throws Exception {
+        await("renewed");
+        tracker.intercept(request -> request.getUrl().encodedPath().endsWith("/challenges")
+                ? FakeTracker.problem(503, "store-unavailable", "no")
+                : null);
+        tracker.endTokens();
+
+        assertThatThrownBy(() -> client.offer(List.of(OFFER)))
+                .isInstanceOf(TrackerUnreachableException.class)
+                .hasMessageContaining("still signing in");
     }
 
     @Test
