@@ -7,17 +7,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.protocol.signing.Scope;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +61,23 @@ class OvertakenDownloadsTest extends SubscriberFixture {
 
         assertThat(fetch(request(pushEdit(""), into)).wireBytes()).isLessThan(SIZE_BYTES * 2 / 5);
         assertThat(folder).isDirectoryNotContaining("glob:**.part*");
+    }
+
+    @Test
+    void a_download_of_a_tag_waits_for_a_running_download_of_its_earlier_version() throws Exception {
+        Agent ben = agents.agent("ben");
+        ben.limit(new Limits(null, 100_000L));
+        ben.downloads().begin(ofTag(pushSnapshot()));
+        List<AgentEvent> events = new CopyOnWriteArrayList<>();
+        FetchRequest next = ofTag(pushSnapshot());
+        FutureTask<FetchReport> fetching = new FutureTask<>(() -> ben.fetch(next, events::add));
+        Thread.startVirtualThread(fetching);
+        Awaitility.await().until(() -> fetching.isDone() || !events.isEmpty());
+
+        ben.limit(new Limits(null, 0L));
+        fetching.get();
+
+        assertThat(into.resolve("weights")).hasBinaryContent(weights);
     }
 
     @Test
@@ -122,6 +147,18 @@ class OvertakenDownloadsTest extends SubscriberFixture {
     private ArtifactVersion pushEdit(String path) throws Exception {
         editWeights();
         return agents.push(source.resolve(path), "app").version();
+    }
+
+    private ArtifactVersion pushSnapshot() throws Exception {
+        editWeights();
+        return agents.push(
+                        new PushRequest(source.toString(), "app", "", List.of(), LinkPolicy.INSIDE_ONLY, true, false))
+                .version();
+    }
+
+    private FetchRequest ofTag(ArtifactVersion version) {
+        TreeRequest tree = request(version, into).tree().chosenBy(Reference.parse("anna/app"), /* released= */ false);
+        return request(version, tree, into);
     }
 
     private Path editWeights() throws Exception {

@@ -164,6 +164,13 @@ final class Job {
         };
     }
 
+    /** Whether the job fetches any version of the request's tag, as when a restart has resumed it and the tag has moved since. */
+    boolean isRunningForTagOf(FetchRequest other) {
+        return state() == JobState.RUNNING
+                && other.choice().isPresent()
+                && other.choice().equals(request.choice());
+    }
+
     /** Whether the agent has to stay for this job. A disk that was already missing at start-up is not waited for. */
     synchronized boolean keepsAgentAlive() {
         return origin == Origin.BACKGROUND && (state == JobState.RUNNING || state == JobState.AWAITING_DISK);

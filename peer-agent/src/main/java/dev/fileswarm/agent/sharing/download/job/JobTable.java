@@ -125,13 +125,13 @@ final class JobTable {
         return job;
     }
 
-    /** Returns the job that already fetches this content to this target, or else adds a foreground job. */
+    /** Returns the job that already fetches this content or tag to this target, or else adds a foreground job. */
     synchronized Claim joinOrAdd(FetchRequest request) throws AgentException {
         Job current = jobs.get(request.target());
         if (mode != Mode.CLOSED
                 && current != null
                 && current.state().hasWorker()
-                && current.request().sharesPartialData(request)) {
+                && (current.request().sharesPartialData(request) || current.isRunningForTagOf(request))) {
             return new Claim(current, false);
         }
         return new Claim(add(request, Job.Origin.FOREGROUND), true);
