@@ -13,7 +13,7 @@ from artifacts import LOGGING_HOOK, write
 from release import Release, fetch, wait_until
 
 sys.path.append(str(Path(__file__).resolve().parent.parent / "benchmarks"))
-from stand_in_hub import Hub  # type: ignore[import-not-found]
+from stand_in_hub import Hub
 
 PEERS = ("hana", "ivan", "jill", "kim")
 VERSIONS = {"service": 3, "secret": 1, "build": 1}
