@@ -96,7 +96,7 @@ public final class ConnectFailures {
                 return "is not valid yet (" + cause.getMessage() + "); check this machine's clock";
             }
         }
-        return "is not signed by an authority that this machine trusts";
+        return "is not signed by an authority that this machine trusts; name a private one in SSL_CERT_FILE";
     }
 
     private static TrackerUnreachableException.Attempt slow(TrackerAddress address) {
