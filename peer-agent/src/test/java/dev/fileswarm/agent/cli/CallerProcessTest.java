@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli;
 
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -64,6 +65,21 @@ class CallerProcessTest {
     }
 
     @Test
+    void a_umask_is_never_dropped_in_silence() throws Exception {
+        CommandLineRunner anna = homes.online("anna");
+        succeed(anna, "subscribe", "anna/app", "--into=" + folder.resolve("app"));
+
+        runProcess(anna, "subscribe", "anna/app", "--into=" + folder.resolve("app"));
+        assertThat(folder.resolve("log")).content(UTF_8).contains("your umask does not apply");
+
+        runProcess(anna, "subscribe", "anna/*", "--into=" + folder.resolve("all"));
+        assertThat(HomeFile.SUBSCRIPTIONS.in(anna.home()))
+                .content(UTF_8)
+                .as("a format that earlier releases refuse")
+                .containsPattern("\"format\" ?: ?5");
+    }
+
+    @Test
     void root_leaves_a_home_to_its_owner() throws Exception {
         CommandLineRunner anna = ofAnotherAccount();
         Files.delete(HomeFile.SESSION.in(anna.home()));
@@ -91,6 +107,19 @@ class CallerProcessTest {
             assertThat(sudo.run("peer").err()).contains("root cannot start the agent");
         } finally {
             sudo.endAgents();
+        }
+    }
+
+    @Test
+    void root_starts_no_agent_in_the_default_home_of_another_account() throws Exception {
+        CommandLineRunner anna = ofAnotherAccount();
+        Path userFolder = Files.setAttribute(Files.createDirectory(folder.resolve("staff-7")), "unix:uid", 54321);
+        String home = "--home=" + Files.move(anna.home(), userFolder.resolve(".fileswarm"));
+        try {
+            assertThat(anna.run(home, "subscribe", "anna/app", "--into=app").err())
+                    .contains("root cannot start the agent");
+        } finally {
+            anna.run(home, "stop");
         }
     }
 

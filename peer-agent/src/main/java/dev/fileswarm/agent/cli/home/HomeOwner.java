@@ -73,14 +73,22 @@ public final class HomeOwner {
         if (owner == null) return;
         String name = owner.key.owner().getName();
         boolean isPerson = Integer.toString(owner.userId).equals(environment.get("SUDO_UID"))
-                || Objects.requireNonNullElse(home.shared(), home.folder())
-                        .endsWith(Path.of(name).resolve(TrackerFile.DEFAULT_HOME));
+                || owner.hasDefaultHome(Objects.requireNonNullElse(home.shared(), home.folder()));
         if (isPerson)
             throw new CommandFailure(
                     ErrorCode.NO_PERMISSION,
                     "root cannot start the agent of the account " + name,
                     "that would lock the account out of " + home.folder(),
                     "run this command as " + name);
+    }
+
+    private boolean hasDefaultHome(Path home) {
+        try {
+            return home.endsWith(TrackerFile.DEFAULT_HOME)
+                    && Files.getOwner(home.resolveSibling("")).equals(key.owner());
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Gives the owner what root has written since {@link #find}. Call it only as the process ends, since it releases the process's file locks. */
