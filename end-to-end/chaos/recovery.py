@@ -41,7 +41,7 @@ class Recovery:
         deadline = time.monotonic() + TIMEOUT_SECONDS
         pause = 0.5
         while problem := next(problems(), None):
-            if time.monotonic() > deadline:
+            if time.monotonic() > deadline or self._cluster.history.violations:
                 for machine in self._cluster.machines:
                     for command in ("status", "subscriptions", "why"):
                         machine.run(command)  # for its commands.log
@@ -56,10 +56,11 @@ class Recovery:
         for artifact in self._traffic.artifacts:
             versions = artifact.owner.run("versions", artifact.name, "--limit", "1000")
             tagged = [line["version"] for line in versions.lines("version") if "latest" in line["tags"]]
-            if versions.status != 0 or not tagged:
+            if versions.status == 0:
+                artifact.model.check_versions(versions.lines("version"))
+            if not tagged:
                 yield f"{artifact.reference} has no tagged version: {versions}"
                 continue
-            artifact.model.check_versions(versions.lines("version"))
             version = self._tags[artifact] = tagged[0]
             for machine in subscribers:
                 if not artifact.is_live_on(machine, version):
