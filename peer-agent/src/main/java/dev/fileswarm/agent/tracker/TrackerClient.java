@@ -409,7 +409,7 @@ public final class TrackerClient implements AutoCloseable {
             if (needsToken(answer) && renewal.await(used)) answer = http.send(method, delivery, json, token, expected);
             if (needsToken(answer) && renewal.isDelayed()) {
                 var attempt = new TrackerUnreachableException.Attempt(
-                        answer.from(), "the agent is still signing in", "repeat the command in a moment");
+                        answer.from(), "the agent is still signing in", "try again in a moment");
                 throw new TrackerUnreachableException(List.of(attempt), null);
             }
             return Answers.requireOk(answer);

@@ -27,7 +27,6 @@ public record CopyChecks(SharedTrees trees, AgentLog notices) {
      * @param evenIfNotDue whether to check the files of a large tree too, which is otherwise done rarely
      */
     public void recheck(boolean evenIfNotDue) {
-
         for (SharedTree tree : trees.all()) {
             try {
                 if (tree.copy().missingSinceMillis() == 0) tree.maintain(evenIfNotDue);

@@ -115,7 +115,8 @@ public final class TreePublisher {
         try {
             Optional<String> salt = artifacts.readers().saltForPush(target.reference());
             if (salt.isEmpty())
-                throw ErrorCode.READERS_NOT_FOUND.exception("the tracker has lost them again", "repeat the command");
+                throw ErrorCode.READERS_NOT_FOUND.exception(
+                        "the tracker has lost them again", Advice.toRepeat("repeat the command"));
             return push.publish(scan, history, artifacts.moves(), salt);
         } catch (AgentException e) {
             throw Readers.afterChange(e);
