@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -49,6 +50,9 @@ public final class FakeTracker implements AutoCloseable {
 
     private final String trackerId;
     public final TestSigner cluster;
+    /** May block to delay one answer, while other requests are served. */
+    public volatile Consumer<RecordedRequest> beforeAnswering = _ -> {};
+
     /** How far its clock is ahead. */
     public volatile Duration clockAhead = Duration.ZERO;
 
@@ -145,7 +149,9 @@ public final class FakeTracker implements AutoCloseable {
         return new Dispatcher() {
             @Override
             public MockResponse dispatch(RecordedRequest request) {
-                return FakeTracker.this.dispatch(request);
+                MockResponse response = FakeTracker.this.dispatch(request);
+                beforeAnswering.accept(request);
+                return response;
             }
 
             @Override

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,12 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import mockwebserver3.MockResponse;
-import mockwebserver3.MockResponseBody;
-import okio.BufferedSink;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -218,46 +215,27 @@ class OfferedFilesTest extends ProviderAndAgent {
 
     @Test
     void many_files_are_withdrawn_a_few_at_a_time() throws Exception {
+        // The comparison after signing in would withdraw files too. It has ended once it has restored this offer.
+        tracker.forgetOffers();
         provider = open("provider");
+        await().until(() -> tracker.offersOf("provider").contains("film.mkv"));
         Path many = Files.createDirectory(folder.resolve("many"));
         for (int i = 0; i < 40; i++) Files.writeString(many.resolve(i + ".txt"), "text " + i);
         provider.offer(offer(many), NOBODY);
-        CountDownLatch answering = new CountDownLatch(1);
-        tracker.interceptOutsideContract(
-                request -> request.getMethod().equals("DELETE") ? answerAfter(answering) : null);
+        CompletableFuture<Boolean> answering =
+                new CompletableFuture<Boolean>().completeOnTimeout(false, 1, TimeUnit.MINUTES);
+        tracker.beforeAnswering = request -> {
+            if (request.getMethod().equals("DELETE")) answering.join();
+        };
 
         provider.withdraw(List.of(many.toRealPath().toString()));
         await().until(() -> withdrawalsAsked() >= Sharing.MAX_WITHDRAWING);
         provider.offer(offer(Files.writeString(folder.resolve("other.txt"), "other")), NOBODY); // has its turn
 
         assertThat(withdrawalsAsked()).isEqualTo(Sharing.MAX_WITHDRAWING);
-        answering.countDown();
-        await().until(() -> withdrawalsAsked() == 40);
-    }
-
-    private static MockResponse answerAfter(CountDownLatch answering) {
-        String lastChunk = "0\r\n\r\n";
-        return new MockResponse.Builder()
-                .code(204)
-                .removeHeader("Content-Length")
-                .addHeader("Transfer-Encoding", "chunked")
-                .body(new MockResponseBody() {
-                    @Override
-                    public long getContentLength() {
-                        return lastChunk.length();
-                    }
-
-                    @Override
-                    public void writeTo(BufferedSink sink) throws IOException {
-                        try {
-                            answering.await();
-                            sink.writeUtf8(lastChunk);
-                        } catch (InterruptedException e) {
-                            Thread.currentThread().interrupt();
-                        }
-                    }
-                })
-                .build();
+        answering.complete(true);
+        await().until(() -> tracker.offersOf("provider").equals(List.of("film.mkv", "other.txt")));
+        assertThat(withdrawalsAsked()).isEqualTo(40);
     }
 
     private static OfferRequest offer(Path path) {
