@@ -124,6 +124,22 @@ class TreeUpdatesTest {
         Files.write(source.resolve(path), changed.array());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 600 * KIB})
+    void of_a_small_file_that_keeps_its_size_only_the_overwritten_blocks_are_fetched(int overwrittenBytes)
+            throws Exception {
+        byte[] database = bytes(600 * KIB);
+        Files.write(source.resolve("database"), database);
+        get(push());
+        for (int at = 1; at <= overwrittenBytes; at++) database[database.length - at]++;
+        Files.write(source.resolve("database"), database);
+
+        FetchReport report = get(push());
+
+        assertUpdated();
+        assertThat(report.bytes()).isBetween((long) overwrittenBytes, overwrittenBytes + 32L * KIB);
+    }
+
     @Test
     void an_update_rewrites_only_what_changed_and_leaves_added_files_alone() throws Exception {
         get(push());

@@ -32,10 +32,12 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
             String target = request.target().toString();
             long sizeBytes = download.filter().bytesOf(index);
             if (update.isUpToDate()) return new FetchEstimate(target, sizeBytes, 0, 0, 0);
-            ReuseMap local = update.findLocalData(isNeeded -> isNeeded
-                    ? indexes.fetchCutList(download, Optional.empty(), true, JobControl.NONE, listener, _ -> {})
-                            .map(MetadataSource::file)
-                    : Optional.empty());
+            ReuseMap local = update.findLocalData(
+                    Optional.empty(),
+                    isNeeded -> isNeeded
+                            ? indexes.fetchCutList(download, Optional.empty(), true, JobControl.NONE, listener, _ -> {})
+                                    .map(MetadataSource::file)
+                            : Optional.empty());
             long fetchBytes = local.missingBytes(update.needed().chunksOf(index));
             UpdatePlan plan = update.plan();
             return plan == null

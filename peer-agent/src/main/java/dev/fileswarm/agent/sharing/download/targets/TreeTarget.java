@@ -189,7 +189,7 @@ final class TreeTarget implements JobTarget {
             served.add(transfers
                     .library()
                     .serve(new MetadataSource(download.id().index(), arrival.indexFile()).hold(part.scope())));
-            ReuseMap local = update.findLocalData(isNeeded -> {
+            ReuseMap local = update.findLocalData(base, isNeeded -> {
                 Optional<MetadataSource> cutList = indexes.fetchCutList(
                         download,
                         base.flatMap(LeasedCopy::cutListAsBase),

@@ -173,8 +173,13 @@ final class TreeUpdate implements AutoCloseable {
         return plan == null ? KeptFiles.none(index, request.target()) : plan.kept();
     }
 
-    /** The map is valid until this object is closed. */
-    ReuseMap findLocalData(CutListFetch cutList) throws IOException, InterruptedException {
+    /**
+     * The map is valid until this object is closed.
+     *
+     * @param guessBase see {@link ReuseSearch#guessFrom}; empty for a map of certain data only
+     */
+    ReuseMap findLocalData(Optional<LeasedCopy> guessBase, CutListFetch cutList)
+            throws IOException, InterruptedException {
 
         ReuseSearch search = new ReuseSearch(index, untouched().written(download.filter()), kept(), progress);
         List<LeasedCopy> held = heldTrees.likeliestFor(
@@ -191,6 +196,7 @@ final class TreeUpdate implements AutoCloseable {
             search.addChangedFilesOf(held.getFirst());
         }
         search.searchPaths(request.options().reusePaths());
+        guessBase.ifPresent(search::guessFrom);
         return search.finish(cutList.fetch(search.needsCutList()).orElse(null));
     }
 

@@ -387,6 +387,9 @@ final class Download {
     }
 
     private void onBlocksCompared(DownloadEvent.BlocksCompared event, long nowNanos) {
+        // A download that looked small because of a wrong local copy needs its swarm after all.
+        if (2 * event.bad().cardinality() > plan.content().layout().blockCount(event.chunk()))
+            sources.findPause().endPostponement(nowNanos);
         if (badChunks.isInquiring(event.chunk())) faults.compared(event.chunk(), event.bad(), nowNanos);
     }
 

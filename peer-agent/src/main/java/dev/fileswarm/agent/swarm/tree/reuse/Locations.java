@@ -65,6 +65,10 @@ final class Locations {
         return foundCount;
     }
 
+    synchronized int lackingCount() {
+        return keys.length - foundCount;
+    }
+
     synchronized boolean isComplete() {
         return foundCount == keys.length;
     }

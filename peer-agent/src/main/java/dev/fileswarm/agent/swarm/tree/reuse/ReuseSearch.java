@@ -31,6 +31,11 @@ import org.slf4j.LoggerFactory;
 public final class ReuseSearch {
     private static final Logger log = LoggerFactory.getLogger(ReuseSearch.class);
 
+    /** A wrong guess costs a round trip and a second write. That pays only for a few files of several blocks. */
+    private static final int MAX_GUESSED_FILES = 4;
+
+    private static final int MIN_GUESSED_BYTES = 128 << 10;
+
     private final TreeIndex index;
     private final PathFilter missing;
     private final KeptFiles kept;
@@ -154,6 +159,22 @@ public final class ReuseSearch {
     /** The hard links in a staging folder are files of a held tree, which are found without reading them. */
     private static boolean wasDownloaded(Path staged, BasicFileAttributes attributes) throws IOException {
         return attributes.isRegularFile() && (int) Files.getAttribute(staged, "unix:nlink") == 1;
+    }
+
+    /**
+     * Guesses that a small file which has kept its path and size was overwritten in a few places. Such a file has no cut list, so the
+     * download copies its former content, and then fetches the blocks that fail verification. Call this after the searches.
+     */
+    public void guessFrom(HeldTree former) {
+        if (equalFiles.isComplete() || equalFiles.lackingCount() > MAX_GUESSED_FILES) return;
+        missingFiles()
+                .filter(file -> !file.isLarge() && file.sizeBytes() >= MIN_GUESSED_BYTES)
+                .forEach(file -> {
+                    if (former.index().find(file.path()).orElse(null) instanceof TreeEntry.File earlier
+                            && earlier.sizeBytes() == file.sizeBytes())
+                        equalFiles.offer(
+                                Locations.keyOf(file.content()), new HeldFile(former, earlier.bodyOffset()), 0);
+                });
     }
 
     /** Whether a large file has no equal here, but may have pieces in a candidate. */
