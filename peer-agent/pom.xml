@@ -177,7 +177,7 @@
                 <configuration>
                     <environmentVariables>
                         <!-- For the background agents that commands under test start, which live for seconds. -->
-                        <JAVA_TOOL_OPTIONS>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:-UsePerfData ${test.startup.options}</JAVA_TOOL_OPTIONS>
+                        <JAVA_TOOL_OPTIONS>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:-UsePerfData -Djdk.util.jar.version=21 ${test.startup.options}</JAVA_TOOL_OPTIONS>
                     </environmentVariables>
                 </configuration>
             </plugin>
