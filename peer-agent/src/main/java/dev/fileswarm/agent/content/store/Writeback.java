@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.store;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.content.hash.HashProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the disk writing while large files are written through the page cache, and holds back writers that are 256 MiB ahead of it.
+ * Keeps the disk writing while large files are written through the page cache, and holds back writers that are far ahead of it.
  * Linux would let a tenth of the memory become dirty first, and the final sync would write all that without showing progress.
  *
  * <p>This makes nothing durable: call {@link #await}, and then sync. It does nothing on other systems. Thread-safe. Its thread ends when idle.
@@ -26,8 +27,13 @@ import org.jspecify.annotations.Nullable;
 public final class Writeback {
     static final int BATCH_BYTES = 8 << 20;
 
-    /** This many batches may wait for the thread, and as many again for the disk. */
+    /** By default, this many batches may wait for the thread, and as many again for the disk: 256 MiB together. */
     static final int MAX_BATCHES = 16;
+
+    private static final int MAX_TRAILING_BATCHES = 1024;
+
+    /** Every other sync on the disk waits behind these. */
+    private static final int MAX_STARTED_TRAILING_BATCHES = 1;
 
     /** Bounds a batch of tiny writes. */
     private static final int MAX_BATCH_RANGES = 1024;
@@ -47,7 +53,9 @@ public final class Writeback {
     }
 
     private final Disk disk;
-    private final Semaphore queueSlots = new Semaphore(MAX_BATCHES);
+    private final int maxQueued;
+    private final int maxStarted;
+    private final Semaphore queueSlots;
     private final Executor thread = new ThreadPoolExecutor(
             0,
             1,
@@ -73,7 +81,23 @@ public final class Writeback {
     }
 
     Writeback(Disk disk) {
+        this(disk, MAX_BATCHES, MAX_BATCHES);
+    }
+
+    private Writeback(Disk disk, int maxQueued, int maxStarted) {
         this.disk = disk;
+        this.maxQueued = maxQueued;
+        this.maxStarted = maxStarted;
+        this.queueSlots = new Semaphore(maxQueued);
+    }
+
+    /** For files that are used before they are durable. Writers may be 8 GiB ahead, or as far as the kernel lets them. */
+    public static Writeback trailing() {
+        return trailing(new SyncFileRange());
+    }
+
+    static Writeback trailing(Disk disk) {
+        return new Writeback(disk, MAX_TRAILING_BATCHES, MAX_STARTED_TRAILING_BATCHES);
     }
 
     /**
@@ -91,8 +115,24 @@ public final class Writeback {
 
     /** Waits until the thread is idle, and throws the write error that it has met. The caller's sync reports all others. */
     public void await() throws IOException {
-        queueSlots.acquireUninterruptibly(MAX_BATCHES);
-        queueSlots.release(MAX_BATCHES);
+        queueSlots.acquireUninterruptibly(maxQueued);
+        queueSlots.release(maxQueued);
+        requireHealthy();
+    }
+
+    /** The same for a wait that may be long. The writers must have ended. */
+    public void await(HashProgress progress) throws IOException, InterruptedException {
+        int taken = queueSlots.drainPermits();
+        long queued = maxQueued - taken;
+        try {
+            for (long done = 0; done < queued; done++) {
+                progress.hashed(done * BATCH_BYTES, queued * BATCH_BYTES);
+                queueSlots.acquire();
+                taken++;
+            }
+        } finally {
+            queueSlots.release(taken);
+        }
         requireHealthy();
     }
 
@@ -121,7 +161,7 @@ public final class Writeback {
             List<Range> ranges = merged(written);
             for (Range range : ranges) disk.start(range);
             started.add(ranges);
-            if (started.size() > MAX_BATCHES) {
+            if (started.size() > maxStarted) {
                 for (Range range : started.remove()) disk.await(range);
             }
         } catch (IOException e) {

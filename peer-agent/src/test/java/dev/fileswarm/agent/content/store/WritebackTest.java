@@ -10,12 +10,14 @@ import dev.fileswarm.agent.content.store.Writeback.Range;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class WritebackTest {
@@ -25,7 +27,7 @@ class WritebackTest {
 
     private final List<Range> started = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> diskSucceeds = new CompletableFuture<>();
-    private final Writeback writeback = new Writeback(new Writeback.Disk() {
+    private final Writeback.Disk disk = new Writeback.Disk() {
         @Override
         public void start(Range range) {
             started.add(range);
@@ -35,7 +37,8 @@ class WritebackTest {
         public void await(Range range) throws IOException {
             if (!diskSucceeds.join()) throw new IOException("Input/output error");
         }
-    });
+    };
+    private Writeback writeback = new Writeback(disk);
 
     @Test
     void adjacent_ranges_of_one_file_are_written_as_one() throws IOException {
@@ -64,6 +67,23 @@ class WritebackTest {
         oneMore.get();
         writeback.await();
         assertThat(started).hasSize(2 * MAX_BATCHES + 1);
+    }
+
+    @Test
+    @Timeout(60)
+    void a_trailing_disk_holds_back_no_writer_and_reports_its_progress() throws Exception {
+        writeback = Writeback.trailing(disk);
+        writeBatches(100);
+        Awaitility.await().until(() -> started.size() == 2);
+        List<Long> remaining = new ArrayList<>();
+
+        writeback.await((done, total) -> {
+            remaining.add((total - done) / BATCH_BYTES);
+            diskSucceeds.complete(true);
+        });
+
+        assertThat(started).hasSize(100);
+        assertThat(remaining).startsWith(99L).endsWith(1L);
     }
 
     @Test

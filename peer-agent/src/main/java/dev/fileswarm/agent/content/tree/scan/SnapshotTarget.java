@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.protocol.content.Digest;
@@ -12,8 +13,9 @@ import java.util.Optional;
  *
  * @param root must not exist; it becomes a folder, or the file of a single-file tree
  * @param identities receives the identities of the copies
+ * @param writeback hears of the writes to large files; the caller awaits it, and then syncs the copy
  */
-public record SnapshotTarget(Path root, Path identities, Base base) {
+public record SnapshotTarget(Path root, Path identities, Base base, Writeback writeback) {
     /** An earlier snapshot, whose files the new one may share. Called from several threads. */
     @FunctionalInterface
     public interface Base {

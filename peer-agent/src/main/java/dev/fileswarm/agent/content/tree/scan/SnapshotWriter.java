@@ -3,7 +3,6 @@ package dev.fileswarm.agent.content.tree.scan;
 import dev.fileswarm.agent.base.libc.PageCache;
 import dev.fileswarm.agent.content.store.BulkWriter;
 import dev.fileswarm.agent.content.store.SteadyFile;
-import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.Segment;
@@ -43,7 +42,6 @@ final class SnapshotWriter implements Closeable {
     private final SnapshotTarget target;
     private final FileIdentityTable identities;
     private final BulkWriter writer = new BulkWriter();
-    private final Writeback writeback = new Writeback();
 
     SnapshotWriter(Source source, SnapshotTarget target) throws IOException {
         if (Files.exists(target.root(), LinkOption.NOFOLLOW_LINKS))
@@ -59,9 +57,7 @@ final class SnapshotWriter implements Closeable {
         space.require();
         try {
             createSkeleton(draft);
-            long bytesRead = pass.run();
-            writeback.await(); // reports the write errors that a later sync would miss
-            return bytesRead;
+            return pass.run();
         } catch (IOException e) {
             throw space.explain(e);
         } catch (UncheckedIOException e) {
@@ -128,7 +124,7 @@ final class SnapshotWriter implements Closeable {
             int lengthBytes = bytes.remaining();
             evictOriginalBefore(offset + lengthBytes);
             writer.write(number, file, bytes, offset);
-            writeback.written(path, offset, lengthBytes);
+            target.writeback().written(path, offset, lengthBytes);
         }
 
         /** Only the copy is served, so the original's pages make room for it. A span is read in order, so they have been read. */

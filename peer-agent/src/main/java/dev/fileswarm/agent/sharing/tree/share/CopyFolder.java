@@ -65,6 +65,11 @@ record CopyFolder(Path path) {
         PlainFiles.forceFolder(path);
     }
 
+    /** Takes the copy out of service until {@link PushRecovery} has seen it. */
+    void revertToPending() throws IOException {
+        Files.move(recordFile(), pendingFile(), StandardCopyOption.ATOMIC_MOVE);
+    }
+
     Optional<TreeCopy> pending() throws IOException {
         return Files.exists(pendingFile()) ? StoredJson.readIfIntact(pendingFile(), TreeCopy.class) : Optional.empty();
     }
@@ -137,6 +142,24 @@ record CopyFolder(Path path) {
 
     Path snapshot() {
         return path.resolve("snapshot");
+    }
+
+    /** Whether a power cut may have damaged the snapshot. See {@link SnapshotFlush}. */
+    boolean isUnflushed() {
+        return Files.exists(unflushedFile());
+    }
+
+    /** Durable with the next {@link #sync}. */
+    void markUnflushed() throws IOException {
+        Files.write(unflushedFile(), new byte[0]);
+    }
+
+    void markFlushed() throws IOException {
+        if (Files.deleteIfExists(unflushedFile())) PlainFiles.forceFolder(path);
+    }
+
+    private Path unflushedFile() {
+        return path.resolve("unflushed");
     }
 
     /** The identities of the snapshot's files. Those of the metadata stay the source's, for the next push to compare with. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
@@ -26,6 +27,7 @@ import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
@@ -37,6 +39,7 @@ import dev.fileswarm.agent.sharing.tree.work.PushReview;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.rollout.StepProgress;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -64,6 +67,7 @@ final class Push implements AutoCloseable {
     private final HashProgress progress;
     private final CopyFolder folder;
     private final PushPatch patch;
+    private final SnapshotFlush flush;
     private final @Nullable TreeMetadata previous;
 
     private Optional<PatchName> patchName = Optional.empty();
@@ -97,6 +101,7 @@ final class Push implements AutoCloseable {
         this.progress = new HashingEvents(target.name().value(), listener);
         this.previous = earlierCopies.previousScan(source);
         this.folder = trees.createFolder(isPrivate);
+        this.flush = new SnapshotFlush(folder);
         this.patch = new PushPatch(patchBases, request, salt, folder, progress);
     }
 
@@ -104,7 +109,7 @@ final class Push implements AutoCloseable {
         return folder.metadata();
     }
 
-    /** Hashes the source. The same read fills the patch, and makes a durable snapshot. */
+    /** Hashes the source. The same read fills the patch, and writes the snapshot. */
     ScanResult scan(ScanOptions listing) throws IOException, InterruptedException {
         ScanOptions options =
                 supervisor.prepare(listing, new StandIns(trees, source, folder)).withObserver(patch);
@@ -214,6 +219,23 @@ final class Push implements AutoCloseable {
     /** Fills the cache while the version already spreads. */
     void cache(ScanResult scan) {
         if (!request.snapshot()) cached = trees.fillCache(folder, scan.summary().fileCount(), request.rehash());
+    }
+
+    /** Waits until a large snapshot is durable, while the version already spreads. */
+    void flush(PublishedVersion published) throws AgentException, InterruptedException {
+        try {
+            if (folder.isUnflushed()) flush.finish(progress.as(StepProgress.SYNCING));
+        } catch (IOException e) {
+            Optional<SharedTree> served = trees.servedFrom(folder);
+            if (served.isEmpty()) return; // withdrawn or replaced meanwhile
+            served.get().doubted();
+            StoreException failure = StoreException.of(e, "write the snapshot in", folder.path());
+            throw DiskProblems.of(failure)
+                    .reworded(
+                            published.version().reference() + " is published, but may be unavailable: "
+                                    + failure.problem(),
+                            Advice.toRepeat("check the disk and its free space, and repeat the command"));
+        }
     }
 
     void advise(PublishedVersion published) throws IOException {
@@ -326,18 +348,20 @@ final class Push implements AutoCloseable {
         }
     }
 
-    /** Scans the source, and makes a durable copy of it in the home. */
+    /** Scans the source, and copies it into the home. */
     private ScanResult scanWithSnapshot(ScanOptions options) throws IOException, InterruptedException {
         Optional<SharedTree> earlier =
                 options.rehash() ? Optional.empty() : earlierCopies.newestSnapshot(target.name(), source);
         try (SnapshotBase base = earlier.flatMap(SnapshotBase::open).orElse(null)) {
-            SnapshotTarget snapshot = new SnapshotTarget(
-                    folder.snapshot(), folder.snapshotIdentities(), base == null ? SnapshotTarget.Base.NONE : base);
+            SnapshotTarget snapshot = flush.target(base == null ? SnapshotTarget.Base.NONE : base);
             ScanResult scan = TreeScanner.scanForPush(
                     source, options, folder.metadata(), previous, snapshot, progress.as("hashing and copying"));
-            try (TreeIndex index = TreeIndex.open(folder.metadata().index())) {
-                DiskSync.sync(folder.snapshot(), index, PathFilter.ALL);
-            }
+            // A deferred flush needs a source to recover from, and must not replace a durable copy of the same tree.
+            boolean defersFlush = scan.bytesRead() >= SnapshotFlush.MIN_DEFERRED_BYTES
+                    && isOfUsersFolder()
+                    && !trees.named().has(scan.id().toString());
+            if (defersFlush) folder.markUnflushed();
+            else flush.finish(progress.as(StepProgress.SYNCING));
             return scan;
         } catch (ScanException e) {
             throw e;

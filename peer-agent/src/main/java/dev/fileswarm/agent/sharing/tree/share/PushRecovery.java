@@ -6,6 +6,7 @@ import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -35,17 +36,23 @@ public final class PushRecovery {
                 settle(entry, now);
             } catch (IOException e) {
                 log.warn("cannot recover the push of {}: {}", entry.copy().reference(), e.toString());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
             }
         }
     }
 
-    private void settle(PendingCopies.Entry entry, Instant now) throws IOException {
+    private void settle(PendingCopies.Entry entry, Instant now) throws IOException, InterruptedException {
         TreeCopy copy = entry.copy();
         Optional<ArtifactVersion> stored = versionWithNumberOf(copy);
         if (stored.isPresent()
                 && stored.get().tree().equals(copy.tree())
                 && stored.get().scope().equals(copy.scope())) {
             log.info("serving {}, whose push was interrupted", copy.reference());
+            synchronized (entry) {
+                new SnapshotFlush(entry.folder()).recoverFrom(Path.of(copy.path()));
+            }
             trees.confirm(entry);
         } else if (stored.isPresent() || now.isAfter(entry.since().plus(KEEP_MISSING))) {
             log.info("the interrupted push of {} has published nothing", copy.path());

@@ -54,6 +54,7 @@ public final class SharedTrees implements AutoCloseable {
     /** Serves the copies of earlier runs, and deletes the metadata of pushes and downloads that were cut short. */
     public synchronized void restore() throws IOException {
         for (CopyFolder copyFolder : CopyFolder.list(storeFolder)) {
+            if (copyFolder.isUnflushed() && copyFolder.hasRecord()) copyFolder.revertToPending();
             if (copyFolder.hasRecord()) load(copyFolder).ifPresent(copy -> serve(copy, copyFolder));
             else pending.keepOrDelete(copyFolder);
         }
@@ -152,7 +153,7 @@ public final class SharedTrees implements AutoCloseable {
         return coverage;
     }
 
-    private Optional<SharedTree> servedFrom(CopyFolder copyFolder) {
+    Optional<SharedTree> servedFrom(CopyFolder copyFolder) {
         return served.stream().filter(tree -> tree.folder().equals(copyFolder)).findFirst();
     }
 

@@ -95,6 +95,7 @@ public final class TreePublisher {
                             : publishTo(readers, target, push, scan, history);
                     push.serve(scan, published);
                 }
+                push.flush(published);
                 push.cache(scan);
                 push.advise(published);
                 return push.report(scan, published, shrinkage);

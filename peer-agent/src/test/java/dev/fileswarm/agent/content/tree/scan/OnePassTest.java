@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.StreamHasher;
+import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeId;
@@ -119,7 +120,8 @@ class OnePassTest extends ScanFixture {
     private ScanResult pushAndCompare(boolean withSnapshot) throws Exception {
         TreeMetadata into = new TreeMetadata(folder.resolve("push-" + ++pushes));
         Path snapshot = into.folder().resolve("snapshot");
-        SnapshotTarget target = new SnapshotTarget(snapshot, into.folder().resolve("copied"), SnapshotTarget.Base.NONE);
+        SnapshotTarget target = new SnapshotTarget(
+                snapshot, into.folder().resolve("copied"), SnapshotTarget.Base.NONE, Writeback.trailing());
         ScanResult result = TreeScanner.scanForPush(
                 source, ScanOptions.DEFAULT, into, latest, withSnapshot ? target : null, HashProgress.NONE);
         latest = into;

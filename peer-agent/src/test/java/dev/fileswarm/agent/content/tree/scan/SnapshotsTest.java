@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.TestTree;
@@ -86,8 +87,8 @@ class SnapshotsTest extends ScanFixture {
     }
 
     private Path snapshot(HashProgress progress) throws Exception {
-        SnapshotTarget target =
-                new SnapshotTarget(folder.resolve("snapshot"), folder.resolve("copied"), SnapshotTarget.Base.NONE);
+        SnapshotTarget target = new SnapshotTarget(
+                folder.resolve("snapshot"), folder.resolve("copied"), SnapshotTarget.Base.NONE, Writeback.trailing());
         TreeScanner.scanForPush(
                 source, ScanOptions.DEFAULT, new TreeMetadata(folder.resolve("metadata")), null, target, progress);
         return target.root();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -32,7 +33,7 @@ class SourceEvictionTest extends ScanFixture {
     void a_written_snapshot_takes_the_place_of_its_source() throws Exception {
         Path snapshot = folder.resolve("snapshot");
 
-        push(new SnapshotTarget(snapshot, folder.resolve("copied"), SnapshotTarget.Base.NONE));
+        push(new SnapshotTarget(snapshot, folder.resolve("copied"), SnapshotTarget.Base.NONE, Writeback.trailing()));
 
         assertThat(cachedBytes(source)).isLessThan(SIZE_BYTES / 2);
         assertThat(cachedBytes(snapshot)).isGreaterThan(SIZE_BYTES / 2);
