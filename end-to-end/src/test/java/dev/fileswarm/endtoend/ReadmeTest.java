@@ -1,6 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +47,15 @@ class ReadmeTest {
         assertThat(run(block(README, "./fileswarm --home /tmp/swarm/anna join"), url))
                 .containsPattern("(?m)^LICENSE +anna ");
         assertThat(folder.resolve("swarm/downloads/LICENSE")).hasSameBinaryContentAs(README.resolveSibling("LICENSE"));
+        assertThat(folder.resolve("swarm/downloads/glossary.md"))
+                .hasSameBinaryContentAs(README.resolveSibling("docs/reference/glossary.md"));
+
+        // Only a terminal shows paths unasked, and the folder's listing arrives after the push.
+        Fileswarm ben = Fileswarm.inProcess(folder.resolve("swarm/ben")).onTerminal();
+        String word = find(README, "ben search (\\S+)\n[^\n]* get anna/");
+        String path = find(README, "ben get (anna/\\S+)");
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() -> assertThat(ben.run("search", word).out()).contains(path));
     }
 
     private void offerWithCurl(String url) throws IOException, InterruptedException {
