@@ -123,7 +123,7 @@ public final class Writeback {
     /** The same for a wait that may be long. The writers must have ended. */
     public void await(HashProgress progress) throws IOException, InterruptedException {
         int taken = queueSlots.drainPermits();
-        long queued = maxQueued - taken;
+        long queued = (long) maxQueued - taken;
         try {
             for (long done = 0; done < queued; done++) {
                 progress.hashed(done * BATCH_BYTES, queued * BATCH_BYTES);
