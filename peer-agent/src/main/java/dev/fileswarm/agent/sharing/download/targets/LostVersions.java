@@ -64,7 +64,7 @@ public record LostVersions(TrackerClient tracker, VersionLookup lookup) {
         return lost(
                 request,
                 publisher + " has changed or withdrawn the files of "
-                        + request.tree().reference());
+                        + request.tree().reference() + ", or has just gone offline");
     }
 
     /** A writer may be a key without a machine. */

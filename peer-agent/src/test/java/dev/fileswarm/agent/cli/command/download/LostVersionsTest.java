@@ -114,7 +114,7 @@ class LostVersionsTest {
         succeed(anna, "push", source.toString(), artifact, "--canary", "1");
 
         assertThat(streamed.get().err())
-                .contains(CAUSE + artifact + ":v1", "gave up")
+                .contains(CAUSE + artifact + ":v1, or has just gone offline", "gave up")
                 .doesNotContain(":v2");
         assertThat(numbered.get().err()).contains("gave up").doesNotContain(":v2");
         assertThat(target).doesNotExist();
