@@ -169,6 +169,12 @@ public final class PartFile implements AutoCloseable {
         }
     }
 
+    public boolean isClosed() {
+        synchronized (stateLock) {
+            return state == State.CLOSED;
+        }
+    }
+
     /** A copy of the set of verified chunks. */
     public ChunkSet held() {
         return chunks.held();

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.swarm.library;
 
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
+import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -23,7 +24,11 @@ record PartFileSource(PartFile file) implements ContentSource {
 
     @Override
     public void read(BlockRun run, ByteBuffer into) throws IOException {
-        file.read(run, into);
+        try {
+            file.read(run, into);
+        } catch (IOException e) {
+            throw unlessClosed(e);
+        }
     }
 
     @Override
@@ -33,6 +38,15 @@ record PartFileSource(PartFile file) implements ContentSource {
 
     @Override
     public byte[] blockHashes(ChunkIndex chunk, int first, int count) throws IOException {
-        return file.blockHashes(chunk, first, count);
+        try {
+            return file.blockHashes(chunk, first, count);
+        } catch (IOException e) {
+            throw unlessClosed(e);
+        }
+    }
+
+    /** A download closes its files under its readers. Their next request finds the finished copy. */
+    private IOException unlessClosed(IOException failure) {
+        return file.isClosed() ? new FileInDoubtException("its download has just ended") : failure;
     }
 }
