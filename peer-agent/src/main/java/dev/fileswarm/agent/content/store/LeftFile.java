@@ -63,9 +63,12 @@ public final class LeftFile {
         }
     }
 
-    /** Deletes all that came, which is not looked at; nothing where there is no unfinished file. */
+    /** Deletes all that came, which is not looked at, or a map whose data is missing. */
     public void delete() throws StoreException {
-        if (!exists()) return;
+        if (!exists()) {
+            forgetMap();
+            return;
+        }
         try (PartMap _ = PartMap.open(names.map(), content, fileName)) {
             names.delete();
         } catch (IOException e) {

@@ -53,7 +53,8 @@ final class PartMap implements AutoCloseable {
         this.layout = MapLayout.of(content.layout());
         this.channel = channel;
         MapHeader header = new MapHeader(content.toString(), fileName);
-        this.fresh = !hasHeader(header);
+        // A new file is not read, because an interrupt during that read would leave it behind.
+        this.fresh = Files.size(path) == 0 || !hasHeader(header);
         try {
             if (fresh) initialise(header);
             this.storage = MapMemory.of(channel, layout.totalBytes());

@@ -293,6 +293,27 @@ class PartFileTest {
         }
     }
 
+    @Test
+    void an_interrupted_opening_leaves_nothing() throws Exception {
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(this::open).isInstanceOf(StoreException.class);
+        } finally {
+            Thread.interrupted();
+        }
+
+        assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void deleting_a_download_that_was_killed_before_it_had_data_removes_its_map() throws Exception {
+        Files.createFile(folder.resolve(".film.mkv." + content.id().shortForm() + ".part.map"));
+
+        left().delete();
+
+        assertThat(names()).isEmpty();
+    }
+
     private LeftFile left() throws StoreException {
         return LeftFile.of(folder, "film.mkv", content.id());
     }

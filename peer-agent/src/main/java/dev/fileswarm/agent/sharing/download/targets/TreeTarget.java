@@ -150,7 +150,6 @@ final class TreeTarget implements JobTarget {
             throws IOException, InterruptedException {
         job.opened(request.contentId().sizeBytes());
         unfinished.giveUp(request, true);
-        request.left().forgetMap();
         boolean isRecorded = arrival.present().selectsAll()
                 && seeder.adopt(arrival, hashing(job, listener).as(StepProgress.CHECKING));
         if (!isRecorded) update.history().recordUnchanged(arrival.indexFile(), arrival.present());
