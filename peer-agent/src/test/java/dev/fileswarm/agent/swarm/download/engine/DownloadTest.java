@@ -86,6 +86,17 @@ class DownloadTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_tracker_is_asked_at_once_only_if_most_of_a_local_copy_is_wrong(boolean isMostWrong) {
+        Download small = tryingOwnerFirst();
+
+        small.on(new DownloadEvent.BlocksCompared(CHUNK, blocks(0, isMostWrong ? BLOCKS - 1 : 1)), 0);
+
+        assertThat(small.act(0).stream().anyMatch(DownloadAction.FindSources.class::isInstance))
+                .isEqualTo(isMostWrong);
+    }
+
     private Download tryingOwnerFirst() {
         Download small = new Download(
                 DownloadPlan.whole(content, 1),
