@@ -224,7 +224,7 @@ final class Push implements AutoCloseable {
     /** Waits until a large snapshot is durable, while the version already spreads. */
     void flush(PublishedVersion published) throws AgentException, InterruptedException {
         try {
-            if (folder.isUnflushed()) flush.finish(progress.as(StepProgress.SYNCING));
+            if (folder.isUnflushed()) flush.finishEvenIfCancelled(progress.as(StepProgress.SYNCING));
         } catch (IOException e) {
             Optional<SharedTree> served = trees.servedFrom(folder);
             if (served.isEmpty()) return; // withdrawn or replaced meanwhile

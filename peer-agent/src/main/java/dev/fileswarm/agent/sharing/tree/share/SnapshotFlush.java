@@ -13,10 +13,12 @@ import dev.fileswarm.agent.content.tree.scan.SnapshotTarget;
 import dev.fileswarm.agent.content.tree.staging.DiskSync;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.BitSet;
+import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,27 @@ final class SnapshotFlush {
             DiskSync.sync(folder.snapshot(), index, PathFilter.ALL);
         }
         folder.markFlushed();
+    }
+
+    /** The same for a published snapshot. If the caller cancels, the flush goes on in the background. */
+    void finishEvenIfCancelled(HashProgress progress) throws IOException, InterruptedException {
+        try {
+            finish(progress);
+        } catch (InterruptedException | ClosedByInterruptException | CancellationException e) {
+            Thread.ofPlatform().name("flush snapshot").daemon().start(this::finishUnattended);
+            throw e;
+        }
+    }
+
+    private void finishUnattended() {
+        try {
+            finish(HashProgress.NONE);
+        } catch (IOException e) {
+            if (folder.isUnflushed())
+                log.warn("cannot flush {}; the next start verifies it: {}", folder.snapshot(), e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Hashes every file of an unflushed snapshot, and copies the damaged ones again. A file that has changed in the source is left out. */
