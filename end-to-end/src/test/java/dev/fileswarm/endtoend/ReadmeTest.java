@@ -52,7 +52,7 @@ class ReadmeTest {
 
         // Only a terminal shows paths unasked, and the folder's listing arrives after the push.
         Fileswarm ben = Fileswarm.inProcess(folder.resolve("swarm/ben")).onTerminal();
-        String word = find(README, "ben search (\\S+)\n[^\n]* get anna/");
+        String word = find(README, "ben search (\\S+) --paths\n[^\n]* get anna/");
         String path = find(README, "ben get (anna/\\S+)");
         await().atMost(Fileswarm.TIMEOUT)
                 .untilAsserted(() -> assertThat(ben.run("search", word).out()).contains(path));
