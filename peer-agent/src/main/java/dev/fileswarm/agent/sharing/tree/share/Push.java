@@ -223,12 +223,13 @@ final class Push implements AutoCloseable {
 
     /** Waits until a large snapshot is durable, while the version already spreads. */
     void flush(PublishedVersion published) throws AgentException, InterruptedException {
+        if (!folder.isUnflushed()) return;
         try {
-            if (folder.isUnflushed()) flush.finishEvenIfCancelled(progress.as(StepProgress.SYNCING));
+            flush.finishEvenIfCancelled(
+                    progress.as(StepProgress.SYNCING),
+                    () -> trees.servedFrom(folder).ifPresent(SharedTree::doubted));
         } catch (IOException e) {
-            Optional<SharedTree> served = trees.servedFrom(folder);
-            if (served.isEmpty()) return; // withdrawn or replaced meanwhile
-            served.get().doubted();
+            if (trees.servedFrom(folder).isEmpty()) return; // withdrawn or replaced meanwhile
             StoreException failure = StoreException.of(e, "write the snapshot in", folder.path());
             throw DiskProblems.of(failure)
                     .reworded(

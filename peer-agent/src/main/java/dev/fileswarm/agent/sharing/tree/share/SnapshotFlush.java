@@ -13,12 +13,13 @@ import dev.fileswarm.agent.content.tree.scan.SnapshotTarget;
 import dev.fileswarm.agent.content.tree.staging.DiskSync;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.BitSet;
-import java.util.concurrent.CancellationException;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,24 +54,37 @@ final class SnapshotFlush {
         folder.markFlushed();
     }
 
-    /** The same for a published snapshot. If the caller cancels, the flush goes on in the background. */
-    void finishEvenIfCancelled(HashProgress progress) throws IOException, InterruptedException {
+    /**
+     * The same for a published snapshot. Cancelling ends only the caller's wait. The sync has its own thread, because an interrupted one
+     * could drop a write error, which the kernel reports only once.
+     *
+     * @param onFailure runs if the disk may have lost data, whether or not the caller still waits
+     */
+    void finishEvenIfCancelled(HashProgress progress, Runnable onFailure) throws IOException, InterruptedException {
+        FutureTask<Optional<IOException>> sync = new FutureTask<>(() -> tryFinish(onFailure));
         try {
-            finish(progress);
-        } catch (InterruptedException | ClosedByInterruptException | CancellationException e) {
-            Thread.ofPlatform().name("flush snapshot").daemon().start(this::finishUnattended);
-            throw e;
+            writeback.await(progress);
+        } finally {
+            Thread.ofPlatform().name("flush snapshot").daemon().start(sync);
+        }
+        try {
+            Optional<IOException> failure = sync.get();
+            if (failure.isPresent()) throw failure.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("cannot flush " + folder.snapshot(), e);
         }
     }
 
-    private void finishUnattended() {
+    /** Returns the failure. */
+    private Optional<IOException> tryFinish(Runnable onFailure) throws InterruptedException {
         try {
             finish(HashProgress.NONE);
+            return Optional.empty();
         } catch (IOException e) {
+            onFailure.run();
             if (folder.isUnflushed())
                 log.warn("cannot flush {}; the next start verifies it: {}", folder.snapshot(), e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return Optional.of(e);
         }
     }
 
