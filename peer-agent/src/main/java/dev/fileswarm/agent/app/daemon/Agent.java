@@ -86,6 +86,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.BindException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,6 +141,9 @@ public final class Agent implements AgentService, AutoCloseable {
         boolean isComplete = false;
         try {
             opened.add(HomeLock.tryLock(settings.file(HomeFile.AGENT_LOCK)).orElseThrow(() -> inUse(settings)));
+            // A killed agent's address would seem to belong to this lock until the local API has started.
+            Path staleAddress = settings.file(HomeFile.AGENT_ADDRESS);
+            if (Files.isRegularFile(staleAddress)) Files.deleteIfExists(staleAddress);
             InterruptedWrites.deleteInHome(settings.home());
             PeerIdentity identity = PeerIdentity.loadOrCreate(settings.file(HomeFile.KEY));
             KnownCluster cluster = KnownCluster.find(tracker, settings.file(HomeFile.CLUSTER), knownPeers);

@@ -67,7 +67,7 @@ public final class OwnAgent {
         Home home = invocation.home();
         HomeOwner.refuseAgentAsRoot(home, invocation.surroundings().environment());
         PrivateFiles.createFolder(home.folder());
-        SharedHome.takeOver(home);
+        SharedHome.refuse(home);
         BoundedLog log = new BoundedLog(home.file(HomeFile.AGENT_LOG));
         return Agent.start(
                 settings,

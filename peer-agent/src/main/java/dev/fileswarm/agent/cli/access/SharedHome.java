@@ -7,7 +7,6 @@ import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,12 +32,5 @@ public final class SharedHome {
                 "two machines cannot share a home",
                 "run this on that host, or give each machine its own home and join again:"
                         + " export FILESWARM_HOME=~/.fileswarm-$(hostname)");
-    }
-
-    /** Precedes an agent's start. Deletes the address of a killed agent, which would seem to hold the new agent's lock. */
-    static void takeOver(Home home) throws IOException {
-        refuse(home);
-        if (LocalApiAddress.otherHost(home.file(HomeFile.AGENT_ADDRESS)).isPresent())
-            Files.deleteIfExists(home.file(HomeFile.AGENT_ADDRESS));
     }
 }
