@@ -20,9 +20,9 @@
         <module>protocol</module>
         <module>tracker-service</module>
         <module>peer-agent</module>
-        <module>simulation</module>
-        <module>end-to-end</module>
-        <module>load</module>
+        <module>tests/simulation</module>
+        <module>tests/end-to-end</module>
+        <module>tests/load</module>
     </modules>
 
     <!-- The only place with version numbers. -->
@@ -505,7 +505,7 @@
                     <name>!skipTests</name>
                 </property>
                 <file>
-                    <exists>${basedir}/../build/lint</exists>
+                    <missing>${basedir}/build/lint</missing>
                 </file>
             </activation>
             <build>
@@ -536,11 +536,11 @@
                                     <classpathScope>test</classpathScope>
                                     <includePluginDependencies>true</includePluginDependencies>
                                     <arguments>
-                                        <argument>@${project.basedir}/../build/lint/jvm.args</argument>
+                                        <argument>@${maven.multiModuleProjectDirectory}/build/lint/jvm.args</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>
-                                        <argument>${project.basedir}/../build/lint/LintJava.java</argument>
-                                        <argument>${project.basedir}/..</argument>
+                                        <argument>${maven.multiModuleProjectDirectory}/build/lint/LintJava.java</argument>
+                                        <argument>${maven.multiModuleProjectDirectory}</argument>
                                         <argument>${project.basedir}</argument>
                                     </arguments>
                                 </configuration>

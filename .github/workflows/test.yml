@@ -27,4 +27,4 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: test-reports
-          path: "*/target/*-reports/"
+          path: "**/target/*-reports/"

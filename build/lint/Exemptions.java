@@ -81,10 +81,13 @@ record Exemptions(
                 .count();
     }
 
-    /** The part of a path that a move to another package keeps. Files that belong to no package keep their path. */
+    /**
+     * The part of a path that a move to another package keeps. Files that belong to no package keep their path. The first
+     * release has the modules of {@code tests/} at the top level.
+     */
     private static String identity(String path) {
         String name = path.endsWith("/package-info.java") ? "[^/]+/[^/]+" : "[^/]+";
-        return path.replaceFirst("^([^/]+/src/[^/]+/).*/(" + name + ")$", "$1$2");
+        return path.replaceFirst("^tests/", "").replaceFirst("^([^/]+/src/[^/]+/).*/(" + name + ")$", "$1$2");
     }
 
     private static SortedSet<String> filesBelow(Path root) throws IOException {

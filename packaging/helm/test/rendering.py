@@ -375,10 +375,10 @@ def named_values(schema: Json, node: Json, path: str = "") -> Iterator[str]:
 
 
 class ReleasedValuesTest(unittest.TestCase):
-    """Today's chart takes the values of each release in compatibility/."""
+    """Today's chart takes the values of each release in tests/compatibility/."""
 
     def setUp(self) -> None:
-        self.releases = sorted(CHART.parents[2].glob("compatibility/*/chart"))
+        self.releases = sorted(CHART.parents[2].glob("tests/compatibility/*/chart"))
         self.assertTrue(self.releases)
 
     def test_every_released_value_is_still_in_the_schema(self) -> None:

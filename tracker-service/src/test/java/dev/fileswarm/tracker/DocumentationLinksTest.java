@@ -27,11 +27,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DocumentationLinksTest {
     private static final Path ROOT = Path.of("..");
 
-    /** The pages at the top level, in each top-level folder, and anywhere below docs. */
+    /** The pages at the top level, in each top-level folder and each folder of tests, and anywhere below docs. */
     static List<Path> pages() throws IOException {
         try (Stream<Path> shallow = Files.walk(ROOT, 2);
+                Stream<Path> tests = Files.walk(ROOT.resolve("tests"), 2);
                 Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(shallow, docs)
+            return Stream.of(shallow, tests, docs).flatMap(files -> files)
                     .filter(file -> file.toString().endsWith(".md"))
                     .distinct()
                     .sorted()

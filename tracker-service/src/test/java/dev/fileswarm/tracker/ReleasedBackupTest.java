@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
-/** Today's tracker restores the backup that a release took. It has a change of keys: see compatibility/models.py. */
+/** Today's tracker restores the backup that a release took. It has a change of keys: see tests/compatibility/models.py. */
 class ReleasedBackupTest {
     @TempDir
     Path folder;

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Today's tracker acts on the invitations, readers, writer keys, rollouts and mirror records that a release stored. See
- * compatibility/fleet.py. The tests share a tracker, and none changes what another one reads.
+ * tests/compatibility/fleet.py. The tests share a tracker, and none changes what another one reads.
  */
 @ParameterizedClass
 @EnumSource(value = ReleasedTracker.class, from = "THIRD")

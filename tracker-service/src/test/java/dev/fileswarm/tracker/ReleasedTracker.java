@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The data that a released tracker stored, and the responses that it gave from it. See compatibility/record.py. */
+/** The data that a released tracker stored, and the responses that it gave from it. See tests/compatibility/record.py. */
 public enum ReleasedTracker {
     FIRST("8ed057a2"),
     SECOND("5dbcfcf4"),
@@ -43,7 +43,7 @@ public enum ReleasedTracker {
     }
 
     public Path fixture(String name) {
-        return Path.of("..", "compatibility", commit, name);
+        return Path.of("..", "tests", "compatibility", commit, name);
     }
 
     /** Reads a file below the peers' folder. */

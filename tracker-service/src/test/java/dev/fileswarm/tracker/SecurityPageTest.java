@@ -61,7 +61,7 @@ class SecurityPageTest {
 
     private static Set<String> tests() throws IOException {
         Set<String> tests = new TreeSet<>();
-        for (String module : List.of("protocol", "tracker-service", "peer-agent", "end-to-end")) {
+        for (String module : List.of("protocol", "tracker-service", "peer-agent", "tests/end-to-end")) {
             try (Stream<Path> files =
                     Files.walk(ROOT.resolve(module).resolve("src").resolve("test"))) {
                 for (Path file : files.filter(path -> path.toString().endsWith("Test.java"))

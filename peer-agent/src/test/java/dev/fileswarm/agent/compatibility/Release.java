@@ -10,7 +10,7 @@ import java.util.zip.ZipFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A release, with the fixtures that compatibility/record.py has recorded from it. */
+/** A release, with the fixtures that tests/compatibility/record.py has recorded from it. */
 enum Release {
     FIRST("8ed057a2"),
     SECOND("5dbcfcf4"),
@@ -29,7 +29,7 @@ enum Release {
     }
 
     Path fixture(String name) {
-        return Path.of("..", "compatibility", commit, name);
+        return Path.of("..", "tests", "compatibility", commit, name);
     }
 
     /** Reads a file below the peers' folder. */

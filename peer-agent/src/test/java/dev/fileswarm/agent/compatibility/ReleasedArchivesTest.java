@@ -18,7 +18,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Today's agent serves the archives that a release wrote, while no other holder is online. See compatibility/archives.py. */
+/** Today's agent serves the archives that a release wrote, while no other holder is online. See tests/compatibility/archives.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "FOURTH")

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/** Today's agent uses the trees, downloads, subscriptions and gateway cache that a release stored. See compatibility/artifacts.py. */
+/** Today's agent uses the trees, downloads, subscriptions and gateway cache that a release stored. See tests/compatibility/artifacts.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "SECOND")

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/** Today's agent and sidecar use the attachable folder that a release wrote. See compatibility/archives.py. */
+/** Today's agent and sidecar use the attachable folder that a release wrote. See tests/compatibility/archives.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "FOURTH")

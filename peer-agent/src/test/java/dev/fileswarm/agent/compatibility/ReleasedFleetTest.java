@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Today's agent uses the private copies, grants, staged version and mirror records that a release stored. See compatibility/fleet.py. */
+/** Today's agent uses the private copies, grants, staged version and mirror records that a release stored. See tests/compatibility/fleet.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "THIRD")

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/** Today's agent continues in the folders that a release pushed, downloaded and subscribed to. See compatibility/folders.py. */
+/** Today's agent continues in the folders that a release pushed, downloaded and subscribed to. See tests/compatibility/folders.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "SIXTH")

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/** Today's agent serves and applies the patch that a release made. See compatibility/models.py. */
+/** Today's agent serves and applies the patch that a release made. See tests/compatibility/models.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "FIFTH")

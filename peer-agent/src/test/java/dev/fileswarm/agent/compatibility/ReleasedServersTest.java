@@ -18,7 +18,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Today's supervisors and checks continue in the folders that a release's have left. See compatibility/models.py. */
+/** Today's supervisors and checks continue in the folders that a release's have left. See tests/compatibility/models.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "FIFTH")

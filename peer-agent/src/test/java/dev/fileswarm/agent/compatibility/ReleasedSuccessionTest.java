@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Today's agent follows the change of keys that a release signed, and keeps to one that it followed. See compatibility/models.py. */
+/** Today's agent follows the change of keys that a release signed, and keeps to one that it followed. See tests/compatibility/models.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @EnumSource(value = Release.class, from = "FIFTH")

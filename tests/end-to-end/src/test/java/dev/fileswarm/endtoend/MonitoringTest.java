@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
 class MonitoringTest {
-    private static final Path RULES = Path.of("../packaging/prometheus");
+    private static final Path RULES = Fileswarm.CHECKOUT.resolve("packaging/prometheus");
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from artifacts import LOGGING_HOOK, write
 from release import Release, fetch, wait_until
 
-sys.path.append(str(Path(__file__).resolve().parent.parent / "benchmarks"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "benchmarks"))
 from stand_in_hub import Hub
 
 PEERS = ("hana", "ivan", "jill", "kim")

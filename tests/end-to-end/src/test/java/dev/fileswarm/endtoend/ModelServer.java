@@ -11,7 +11,7 @@ enum ModelServer {
     LLAMA_SERVER("llama-server", Duration.ofSeconds(30), "failed to load model"),
     TRANSFORMERS("transformers", Duration.ofMinutes(2), "SafetensorError");
 
-    private static final Path TEST_SOURCES = Fileswarm.CHECKOUT.resolve("end-to-end/src/test");
+    private static final Path TEST_SOURCES = Fileswarm.CHECKOUT.resolve("tests/end-to-end/src/test");
 
     private final String tool;
 

@@ -5,6 +5,7 @@
         <groupId>dev.fileswarm</groupId>
         <artifactId>fileswarm</artifactId>
         <version>0.7.0</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>end-to-end</artifactId>
     <name>Fileswarm end-to-end tests</name>
@@ -12,14 +13,14 @@
 
     <properties>
         <!-- The launcher under test. -->
-        <launcher.executable>${project.basedir}/../fileswarm</launcher.executable>
+        <launcher.executable>${project.basedir}/../../fileswarm</launcher.executable>
         <!-- The launcher command that runs before the first test. Training the start-up caches takes longer than it saves here. -->
         <launcher.preparation>unpack</launcher.preparation>
         <!-- The tests start JVMs that live for seconds. These options make each start cheaper. -->
         <launcher.jvm.options>-XX:CompilationMode=quick-only -XX:+UseSerialGC -XX:-UsePerfData ${test.startup.options}</launcher.jvm.options>
         <!-- Whether every command, agent and tracker goes through the launcher, instead of most running in the tests' JVM. -->
         <launcher.always>false</launcher.always>
-        <test.compiler.options>@../packaging/lib/jvm/transfer.args @src/test/jvm.args ${test.startup.options}</test.compiler.options>
+        <test.compiler.options>@../../packaging/lib/jvm/transfer.args @src/test/jvm.args ${test.startup.options}</test.compiler.options>
     </properties>
 
     <dependencies>
@@ -99,7 +100,7 @@
                                 <include>**/*Test.java</include>
                             </includes>
                             <systemPropertyVariables>
-                                <fileswarm.launcher>${project.basedir}/../fileswarm</fileswarm.launcher>
+                                <fileswarm.launcher>${project.basedir}/../../fileswarm</fileswarm.launcher>
                                 <fileswarm.executable>${launcher.executable}</fileswarm.executable>
                                 <fileswarm.preparation>${launcher.preparation}</fileswarm.preparation>
                                 <fileswarm.processes>${launcher.always}</fileswarm.processes>
@@ -111,7 +112,7 @@
                                 <FILESWARM_JAVA_OPTS>${launcher.jvm.options}</FILESWARM_JAVA_OPTS>
                                 <FILESWARM_NO_BUILD>1</FILESWARM_NO_BUILD>
                                 <FILESWARM_NO_TRAIN>1</FILESWARM_NO_TRAIN>
-                                <FILESWARM_CACHE_DIR>${project.basedir}/../target/cache</FILESWARM_CACHE_DIR>
+                                <FILESWARM_CACHE_DIR>${project.basedir}/../../target/cache</FILESWARM_CACHE_DIR>
                             </environmentVariables>
                         </configuration>
                     </execution>

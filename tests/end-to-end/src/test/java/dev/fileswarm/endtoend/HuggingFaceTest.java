@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class HuggingFaceTest {
     static final List<String> RELEASES = List.of("newest", "0.x");
 
-    private static final Path CLIENTS = Path.of("../build/target/hub-clients").toAbsolutePath();
+    private static final Path CLIENTS = Fileswarm.CHECKOUT.resolve("build/target/hub-clients");
     private static final String OWNER = "hf-importer";
 
     /** The reference page gives the consequence of each. */
@@ -157,7 +157,7 @@ class HuggingFaceTest {
                     .as(output)
                     .isEqualTo(DIFFERENCES);
         }
-        assertThat(Path.of("../docs/reference/hugging-face.md"))
+        assertThat(Fileswarm.CHECKOUT.resolve("docs/reference/hugging-face.md"))
                 .content()
                 .contains(DIFFERENCES.stream()
                         .map(name -> "`" + name.substring(name.indexOf('.') + 1) + "`")

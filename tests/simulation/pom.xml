@@ -5,6 +5,7 @@
         <groupId>dev.fileswarm</groupId>
         <artifactId>fileswarm</artifactId>
         <version>0.7.0</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>simulation</artifactId>
     <name>Fileswarm rollout simulation</name>
