@@ -42,7 +42,7 @@ record BlockDecoder(ReentrantLock lock, Session session, Followers followers, Li
         try {
             request =
                     session.ownRequest(frame.request()).filter(own -> own.base().isPresent());
-            deltas = request.flatMap(own -> followers.of(own.content())).flatMap(following -> following.deltas);
+            deltas = request.flatMap(own -> followers.ofRequest(own.request())).flatMap(following -> following.deltas);
         } finally {
             lock.unlock();
         }

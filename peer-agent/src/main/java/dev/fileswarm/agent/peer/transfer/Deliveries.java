@@ -26,37 +26,35 @@ final class Deliveries {
         for (Action action : actions) {
             switch (action) {
                 case Action.Opened opened -> connection.opened(opened.theirs());
-                case Action.TellHeld told -> followers.tell(told.content(), follower -> follower.holds(told.held()));
-                case Action.TellHeldMore told ->
-                    followers.tell(told.content(), follower -> follower.holdsMore(told.chunks()));
-                case Action.TellSuggested told ->
-                    followers.tell(told.content(), follower -> follower.suggests(told.chunks()));
+                case Action.TellHeld told -> followers.tellHeld(told.content(), told.held());
+                case Action.TellHeldMore told -> followers.tellHeldMore(told.content(), told.chunks());
+                case Action.TellSuggested told -> followers.tellSuggested(told.content(), told.chunks());
                 case Action.AnnounceHeld told -> owner.followed(connection, told.content());
                 case Action.TakeGrant taken -> connection.takeGrant(taken.presented());
                 case Action.ServeBlocks asked -> owner.asked(connection, asked.request());
                 case Action.GiveBlocks got -> {
-                    connection.came(got.content(), got.data().remaining(), route);
-                    if (saving.bytes() > 0)
-                        followers.tell(got.content(), follower -> follower.compressed(saving.bytes()));
-                    if (saving.isSmallDelta())
-                        followers.tell(
-                                got.content(),
-                                follower -> follower.smallDelta(got.data().remaining()));
-                    followers.tell(
-                            got.content(),
-                            follower -> follower.blocks(got.request(), got.blocks(), got.data(), got.isLast()));
+                    connection.came(got.content(), got.request(), got.data().remaining(), route);
+                    followers.answer(got.request(), got.isLast(), follower -> {
+                        if (saving.bytes() > 0) follower.compressed(saving.bytes());
+                        if (saving.isSmallDelta())
+                            follower.smallDelta(got.data().remaining());
+                        follower.blocks(got.request(), got.blocks(), got.data(), got.isLast());
+                    });
                 }
                 case Action.GiveHashes got ->
-                    followers.tell(
-                            got.content(), follower -> follower.hashes(got.request(), got.first(), got.hashes()));
+                    followers.answer(
+                            got.request(), true, follower -> follower.hashes(got.request(), got.first(), got.hashes()));
                 case Action.TellMirror told -> owner.toldMirror(connection, told.frame());
                 case Action.TellPrivate told -> owner.toldPrivately(connection, told.said());
                 case Action.TellUnfollowed told -> owner.unfollowed(connection, told.content(), told.why());
                 case Action.TellBusy told ->
-                    followers.tell(told.content(), follower -> follower.busy(told.request(), told.retryAfterMillis()));
+                    followers.answer(
+                            told.request(), true, follower -> follower.busy(told.request(), told.retryAfterMillis()));
                 case Action.TellRefused told ->
-                    followers.tell(
-                            told.content(), follower -> follower.refused(told.request(), told.reason(), told.why()));
+                    followers.answer(
+                            told.request(),
+                            true,
+                            follower -> follower.refused(told.request(), told.reason(), told.why()));
                 case Action.Send _,
                         Action.ServeHashes _,
                         Action.StopServing _,

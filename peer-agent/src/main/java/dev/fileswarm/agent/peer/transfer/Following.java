@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.peer.transfer;
 
+import dev.fileswarm.protocol.content.ContentId;
 import java.util.Optional;
 
 /** One content that is followed on a connection: who hears of it, how it wants its blocks, and what came. */
 final class Following {
+    final ContentId content;
     final Follower follower;
     final TransportChoice choice;
     final Optional<IncomingDeltas> deltas;
@@ -11,7 +13,8 @@ final class Following {
     private long udpBytes; // guarded by the connection's lock
     private int tcpLanes; // guarded by the connection's lock
 
-    Following(Follower follower, TransportChoice choice) {
+    Following(ContentId content, Follower follower, TransportChoice choice) {
+        this.content = content;
         this.follower = follower;
         this.choice = choice;
         this.deltas = follower.base().map(IncomingDeltas::new);

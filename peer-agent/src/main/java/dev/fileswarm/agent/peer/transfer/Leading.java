@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.selection.FetchOrder;
 import dev.fileswarm.agent.peer.selection.FirstCopies;
 import dev.fileswarm.agent.peer.wire.CloseReason;
+import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -40,9 +41,6 @@ final class Leading {
 
         /** Follows the content, unless somebody here does already. */
         void listen(ContentId content, Follower ear);
-
-        /** Ends that, where it is this one that follows. */
-        void endListening(ContentId content, Follower ear);
     }
 
     private final PeerName self;
@@ -94,7 +92,7 @@ final class Leading {
     /** It wants no more of the content. */
     void unfollowed(Led link, ContentId content) {
         Swarm swarm = swarms.get(content);
-        if (swarm != null) leave(swarm, content, link).ifPresent(ear -> link.endListening(content, ear));
+        if (swarm != null) leave(swarm, content, link).ifPresent(ear -> link.unfollow(ear, Follow.Wish.DONE));
     }
 
     void ended(Led link) {

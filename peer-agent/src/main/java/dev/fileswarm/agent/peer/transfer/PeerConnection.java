@@ -39,6 +39,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs a session on a link: one thread reads, one writes, and whoever calls the methods of {@link RemotePeer} is a third.
@@ -173,11 +174,15 @@ final class PeerConnection implements Leading.Led {
         try {
             if (!session.isClosed()) {
                 if (followers.isEmpty()) lane.resumed();
-                if (followers.put(content, new Following(follower, choice))) {
-                    queue(session.unfollow(content, Follow.Wish.DONE)); // whoever followed before does no more
+                for (Following other : followers.of(content)) {
+                    if (other.follower.scope().equals(follower.scope())) continue;
+                    endFollowing(other, Follow.Wish.STOPPED);
+                    followers.displaced(other);
                 }
+                boolean isFirst = followers.of(content).isEmpty();
+                followers.add(new Following(content, follower, choice));
                 announcement.ifPresent(this::send);
-                presentGrant(content, follower.scope());
+                if (isFirst) presentGrant(content, follower.scope());
                 queue(session.follow(content));
                 // agreed on while the peer tells what it holds, so that the first requests need not wait for it
                 if (choice == TransportChoice.UDP) lane.bringAbout();
@@ -193,33 +198,36 @@ final class PeerConnection implements Leading.Led {
     }
 
     @Override
-    public void unfollow(ContentId content, Follow.Wish why) {
-        run(() -> endFollowing(content, why));
+    public void unfollow(Follower follower, Follow.Wish why) {
+        locked(() -> followers.of(follower).ifPresent(following -> endFollowing(following, why)));
     }
 
-    private List<Action> endFollowing(ContentId content, Follow.Wish why) {
-        followers.remove(content);
-        if (!session.isFollowedByThem(content)) outbox.news().unfollowed(content);
-        return session.unfollow(content, why);
+    private void endFollowing(Following following, Follow.Wish why) {
+        followers.openRequestsOf(following).forEach(this::cancel);
+        followers.remove(following, why).ifPresent(wish -> {
+            if (!session.isFollowedByThem(following.content)) outbox.news().unfollowed(following.content);
+            queue(session.unfollow(following.content, wish));
+        });
     }
 
     @Override
-    public int request(ContentId content, BlockRun run) {
+    public int request(Follower follower, BlockRun run) {
+        Following following = following(follower).orElse(null);
+        if (following == null) return 0;
+        ContentId content = following.content;
         Optional<Frame> announcement = compression.announcementFor(content);
         lock.lock();
         try {
+            if (followers.of(follower).isEmpty()) return 0;
             announcement.ifPresent(this::send);
-            boolean onLane = followers
-                    .of(content)
-                    .map(following -> lane.isFor(following.choice))
-                    .orElse(false);
-            Optional<DeltaBase> base = followers
-                    .of(content)
+            boolean onLane = lane.isFor(following.choice);
+            Optional<DeltaBase> base = following
+                    .deltas
                     .filter(_ -> compression.mayRequestDeltas(content))
-                    .flatMap(following -> following.deltas)
                     .flatMap(deltas -> deltas.baseFor(content, run));
             Route route = onLane ? Route.UDP : scheduler.nextRoute();
             Optional<Request> request = session.requestBlocks(content, run, base, route);
+            request.ifPresent(asked -> followers.requested(asked.request(), following));
             if (onLane) request.ifPresent(lane::request);
             else request.ifPresent(asked -> send(route.isTcpLane() ? new LaneRequest(route, asked) : asked));
             return request.map(Request::request).orElse(0);
@@ -228,20 +236,32 @@ final class PeerConnection implements Leading.Led {
         }
     }
 
-    @Override
-    public int requestChunkHashes(ContentId content, int first, int count) {
-        return requestHashes(content, HashesRequest.Level.CHUNKS, new ChunkIndex(0), first, count);
-    }
-
-    @Override
-    public int requestBlockHashes(ContentId content, ChunkIndex chunk, int first, int count) {
-        return requestHashes(content, HashesRequest.Level.BLOCKS, chunk, first, count);
-    }
-
-    private int requestHashes(ContentId content, HashesRequest.Level level, ChunkIndex chunk, int first, int count) {
+    private Optional<Following> following(Follower follower) {
         lock.lock();
         try {
-            Optional<HashesRequest> request = session.requestHashes(content, level, chunk, first, count);
+            return followers.of(follower);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public int requestChunkHashes(Follower follower, int first, int count) {
+        return requestHashes(follower, HashesRequest.Level.CHUNKS, new ChunkIndex(0), first, count);
+    }
+
+    @Override
+    public int requestBlockHashes(Follower follower, ChunkIndex chunk, int first, int count) {
+        return requestHashes(follower, HashesRequest.Level.BLOCKS, chunk, first, count);
+    }
+
+    private int requestHashes(Follower follower, HashesRequest.Level level, ChunkIndex chunk, int first, int count) {
+        lock.lock();
+        try {
+            Following following = followers.of(follower).orElse(null);
+            if (following == null) return 0;
+            Optional<HashesRequest> request = session.requestHashes(following.content, level, chunk, first, count);
+            request.ifPresent(asked -> followers.requested(asked.request(), following));
             request.ifPresent(this::send);
             return request.map(HashesRequest::request).orElse(0);
         } finally {
@@ -253,19 +273,28 @@ final class PeerConnection implements Leading.Led {
     public void cancel(int request) {
         run(() -> {
             lane.cancelled(request);
+            followers.ended(request);
             return session.cancel(request);
         });
     }
 
     @Override
+    public Carried carried(Follower follower) {
+        return carried(() -> followers.of(follower).stream());
+    }
+
+    @Override
     public Carried carried(ContentId content) {
+        return carried(() -> followers.of(content).stream());
+    }
+
+    private Carried carried(Supplier<Stream<Following>> chosen) {
         lock.lock();
         try {
-            return followers
-                    .of(content)
+            return chosen.get()
                     .map(following -> Carried.of(
                             following.tcpBytes(), following.udpBytes(), lane.figures(), following.tcpLanes()))
-                    .orElse(Carried.NOTHING);
+                    .reduce(Carried.NOTHING, Carried::plus);
         } finally {
             lock.unlock();
         }
@@ -388,21 +417,10 @@ final class PeerConnection implements Leading.Led {
     @Override
     public void listen(ContentId content, Follower ear) {
         run(() -> {
-            if (session.isClosed() || followers.of(content).isPresent()) return List.of();
-            followers.put(content, new Following(ear, TransportChoice.TCP));
+            if (session.isClosed() || !followers.of(content).isEmpty()) return List.of();
+            followers.add(new Following(content, ear, TransportChoice.TCP));
             presentGrant(content, ear.scope());
             return session.follow(content);
-        });
-    }
-
-    @Override
-    public void endListening(ContentId content, Follower ear) {
-        run(() -> {
-            boolean isListening = followers
-                    .of(content)
-                    .filter(following -> following.follower == ear)
-                    .isPresent();
-            return isListening ? endFollowing(content, Follow.Wish.DONE) : List.of();
         });
     }
 
@@ -609,11 +627,11 @@ final class PeerConnection implements Leading.Led {
     }
 
     /** Counts bytes of a content that came, before its follower hears of them. */
-    void came(ContentId content, int bytes, Route route) {
+    void came(ContentId content, int request, int bytes, Route route) {
         boolean isUdp = route.equals(Route.UDP);
         lock.lock();
         try {
-            followers.of(content).ifPresent(following -> {
+            followers.ofRequest(request).ifPresent(following -> {
                 following.came(isUdp, bytes);
                 if (route.isTcpLane()) following.usedLanes(scheduler.laneCount());
             });

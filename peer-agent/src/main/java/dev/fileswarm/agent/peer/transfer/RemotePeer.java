@@ -23,7 +23,10 @@ public interface RemotePeer {
     /** The address at the other end of the link, for people and logs. */
     PeerAddress address();
 
-    /** Asks what the peer holds of this content, and to be told when that changes. One follower a content and link. */
+    /**
+     * Asks what the peer holds of this content, and to be told when that changes. A follower follows one content, which may have several.
+     * A grant covers all requests for its content, so followers of another scope are told that they are {@linkplain Follower#gone gone}.
+     */
     void follow(ContentId content, Follower follower, TransportChoice choice);
 
     /** As above, over whatever transport is faster. */
@@ -31,27 +34,30 @@ public interface RemotePeer {
         follow(content, follower, TransportChoice.AUTO);
     }
 
-    /** What came of a content that is followed, over which transport. */
+    /** What came for a follower, over which transport. */
+    Carried carried(Follower follower);
+
+    /** The same for all followers of a content. */
     Carried carried(ContentId content);
 
     /** What came over UDP, and what did not. */
     Datagrams datagrams();
 
     /**
-     * Ends following: open requests for this content are cancelled, and its follower hears nothing more.
+     * Ends following: the follower's open requests are cancelled, and it hears nothing more.
      *
      * @param why for the other side: any wish but {@link Follow.Wish#ON}
      */
-    void unfollow(ContentId content, Follow.Wish why);
+    void unfollow(Follower follower, Follow.Wish why);
 
     /** Asks for blocks of a followed content. @return the request's number on this link */
-    int request(ContentId content, BlockRun run);
+    int request(Follower follower, BlockRun run);
 
     /** Asks for the hashes of {@code count} chunks from {@code first} on, at most 8,192. @return the request's number */
-    int requestChunkHashes(ContentId content, int first, int count);
+    int requestChunkHashes(Follower follower, int first, int count);
 
     /** Asks for the leaf hashes of blocks of one chunk, at most 8,192. @return the request's number */
-    int requestBlockHashes(ContentId content, ChunkIndex chunk, int first, int count);
+    int requestBlockHashes(Follower follower, ChunkIndex chunk, int first, int count);
 
     /** Withdraws a request; blocks that are already under way may still arrive. */
     void cancel(int request);

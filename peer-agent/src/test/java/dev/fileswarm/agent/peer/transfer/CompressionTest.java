@@ -53,12 +53,12 @@ class CompressionTest {
             assertThat(follower.next()).startsWith("holds");
             long bytesBefore = alice.traffic.down().totalBytes();
 
-            int request = remote.request(source.content(), RUN);
+            int request = remote.request(follower, RUN);
 
             assertThat(follower.next()).isEqualTo("blocks " + request);
             assertThat(follower.dataOf(request))
                     .isEqualTo(Arrays.copyOfRange(source.bytes, SIZE_BYTES / 4, SIZE_BYTES / 2));
-            assertThat(remote.carried(source.content()).udpBytes() > 0).isEqualTo(transport == TransportChoice.UDP);
+            assertThat(remote.carried(follower).udpBytes() > 0).isEqualTo(transport == TransportChoice.UDP);
             return (alice.traffic.down().totalBytes() - bytesBefore) / (SIZE_BYTES / 4.0);
         }
     }

@@ -56,7 +56,7 @@ class DeltaLinksTest {
     }
 
     private double savedShare(int chunk) throws InterruptedException {
-        int request = link.request(next.content(), new BlockRun(new ChunkIndex(chunk), 0, 16));
+        int request = link.request(follower, new BlockRun(new ChunkIndex(chunk), 0, 16));
         assertThat(follower.next()).isEqualTo("blocks " + request);
         assertThat(follower.dataOf(request))
                 .isEqualTo(Arrays.copyOfRange(next.bytes, chunk * RUN_BYTES, (chunk + 1) * RUN_BYTES));
@@ -74,7 +74,7 @@ class DeltaLinksTest {
 
         assertThat(savedShare(0)).isGreaterThan(0.99);
         assertThat(savedShare(1)).isZero();
-        assertThat(link.carried(next.content()).udpBytes() > 0).isEqualTo(transport == TransportChoice.UDP);
+        assertThat(link.carried(follower).udpBytes() > 0).isEqualTo(transport == TransportChoice.UDP);
     }
 
     @ParameterizedTest
@@ -84,7 +84,7 @@ class DeltaLinksTest {
         (isOwn ? ownBase : holdersBase).bytes[500]++;
         holder.share(holdersBase);
 
-        int request = link.request(next.content(), RUN);
+        int request = link.request(follower, RUN);
 
         assertThat(follower.next()).isEqualTo("busy " + request);
         assertThat(savedShare(0)).isZero();

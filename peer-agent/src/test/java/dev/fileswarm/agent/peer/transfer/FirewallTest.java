@@ -38,14 +38,14 @@ class FirewallTest {
             remote.follow(source.content(), follower, TransportChoice.UDP);
             assertThat(follower.next()).isEqualTo("holds 4 of 4 chunks");
 
-            int first = remote.request(source.content(), new BlockRun(new ChunkIndex(0), 0, 16));
+            int first = remote.request(follower, new BlockRun(new ChunkIndex(0), 0, 16));
             assertThat(follower.next()).as("once the lane is given up").isEqualTo("busy " + first);
             for (int chunk = 0; chunk < 4; chunk++) {
-                int request = remote.request(source.content(), new BlockRun(new ChunkIndex(chunk), 0, 16));
+                int request = remote.request(follower, new BlockRun(new ChunkIndex(chunk), 0, 16));
                 assertThat(follower.next()).isEqualTo("blocks " + request);
             }
 
-            Carried carried = remote.carried(source.content());
+            Carried carried = remote.carried(follower);
             assertThat(carried.tcpBytes()).isEqualTo(4L * CHUNK_BYTES);
             assertThat(carried.udpBytes()).isZero();
         }

@@ -163,7 +163,7 @@ class HostileLanesTest extends LaneFixture {
         RawTls lane = dial(mallory)
                 .send(new LaneControl(JOIN, next(link, LaneControl.class).lane()));
         await().until(() -> !bobsLink.tcpLanes(INBOUND).isEmpty());
-        int request = bobsLink.request(source.content(), chunk(0));
+        int request = bobsLink.request(follower, chunk(0));
 
         lane.send(new Blocks(request, 0, ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES)));
         await().until(() -> follower.data.containsKey(request));
@@ -171,7 +171,7 @@ class HostileLanesTest extends LaneFixture {
 
         assertThat(follower.next()).isEqualTo("busy " + request);
         assertThat(next(link, Cancel.class).request()).isEqualTo(request);
-        int again = bobsLink.request(source.content(), chunk(0));
+        int again = bobsLink.request(follower, chunk(0));
         assertThat(next(link, Request.class).request()).isEqualTo(again);
     }
 
@@ -188,7 +188,7 @@ class HostileLanesTest extends LaneFixture {
 
         for (int i = 0; i < requests; i++) {
             clock.advance(Duration.ofMillis(10));
-            int request = bobsLink.request(content, chunk(0));
+            int request = bobsLink.request(follower, chunk(0));
             link.send(new Blocks(request, 0, ByteBuffer.allocate(CHUNK_BYTES)));
             assertThat(follower.next()).isEqualTo("blocks " + request);
             follower.data.clear();

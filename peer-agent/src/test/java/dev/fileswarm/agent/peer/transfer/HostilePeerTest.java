@@ -71,7 +71,7 @@ class HostilePeerTest {
     @AfterEach
     void theHonestLinkIsStillServed() throws Exception {
         try {
-            int request = bobSeenByAlice.request(source.content(), new BlockRun(new ChunkIndex(3), 0, 16));
+            int request = bobSeenByAlice.request(follower, new BlockRun(new ChunkIndex(3), 0, 16));
             assertThat(follower.next()).isEqualTo("blocks " + request);
             assertThat(follower.dataOf(request)).isEqualTo(Arrays.copyOfRange(source.bytes, 3 * MIB / 4, MIB));
         } finally {
@@ -171,7 +171,7 @@ class HostilePeerTest {
                 assertThat(untilPong(raw.send(new AcceptCompression(codecs)).send(new Ping(3)), 3))
                         .isTrue();
 
-                link.request(source.content(), request(1).run());
+                link.request(follower, request(1).run());
 
                 assertThat(((Request) raw.next()).base().isPresent()).isEqualTo(codecs == AcceptCompression.DELTAS);
             }

@@ -53,21 +53,21 @@ class LanesTest {
 
         List<Integer> requests = new ArrayList<>();
         for (int chunk = 0; chunk < 48; chunk++) {
-            requests.add(remote.request(source.content(), new BlockRun(new ChunkIndex(chunk), 0, 16)));
+            requests.add(remote.request(follower, new BlockRun(new ChunkIndex(chunk), 0, 16)));
         }
-        requests.add(remote.request(source.content(), new BlockRun(new ChunkIndex(48), 0, 1)));
+        requests.add(remote.request(follower, new BlockRun(new ChunkIndex(48), 0, 1)));
         for (int request : requests) assertThat(follower.next()).isEqualTo("blocks " + request);
         for (int chunk = 0; chunk < requests.size(); chunk++) {
             int from = chunk * MIB / 4;
             int to = Math.min(from + MIB / 4, source.bytes.length);
             assertThat(follower.dataOf(requests.get(chunk))).isEqualTo(Arrays.copyOfRange(source.bytes, from, to));
         }
-        Carried carried = remote.carried(source.content());
+        Carried carried = remote.carried(follower);
         assertThat(carried.udpBytes()).isEqualTo(source.bytes.length);
         assertThat(carried.tcpBytes()).isZero();
         assertThat(carried.udpRttNanos()).isPositive();
 
-        remote.unfollow(source.content(), Follow.Wish.DONE);
+        remote.unfollow(follower, Follow.Wish.DONE);
         await().until(() -> !bob.events.uploaded.isEmpty());
         Carried given = bob.events.uploaded.getFirst();
         assertThat(given.udpBytes()).as("what its server tells of it").isEqualTo(source.bytes.length);
@@ -91,12 +91,12 @@ class LanesTest {
             remote.follow(source.content(), follower, TransportChoice.UDP);
             assertThat(follower.next()).isEqualTo("holds 32 of 32 chunks");
             for (int chunk = 0; chunk < 32; chunk++) {
-                int request = remote.request(source.content(), new BlockRun(new ChunkIndex(chunk), 0, 16));
+                int request = remote.request(follower, new BlockRun(new ChunkIndex(chunk), 0, 16));
                 assertThat(follower.next()).isEqualTo("blocks " + request);
                 int from = chunk * MIB / 4;
                 assertThat(follower.dataOf(request)).isEqualTo(Arrays.copyOfRange(source.bytes, from, from + MIB / 4));
             }
-            assertThat(remote.carried(source.content()).udpBytes()).isEqualTo(source.bytes.length);
+            assertThat(remote.carried(follower).udpBytes()).isEqualTo(source.bytes.length);
             assertThat(((PeerConnection) remote).laneFigures().renewals()).isPositive();
         }
     }
@@ -124,12 +124,12 @@ class LanesTest {
         back.follow(other.content(), overTcp, TransportChoice.TCP);
         assertThat(overUdp.next()).isEqualTo("holds 8 of 8 chunks");
         assertThat(overTcp.next()).isEqualTo("holds 8 of 8 chunks");
-        int first = there.request(one.content(), new BlockRun(new ChunkIndex(5), 0, 16));
-        int second = back.request(other.content(), new BlockRun(new ChunkIndex(6), 0, 16));
+        int first = there.request(overUdp, new BlockRun(new ChunkIndex(5), 0, 16));
+        int second = back.request(overTcp, new BlockRun(new ChunkIndex(6), 0, 16));
         assertThat(overUdp.next()).isEqualTo("blocks " + first);
         assertThat(overTcp.next()).isEqualTo("blocks " + second);
-        assertThat(there.carried(one.content()).udpBytes()).isEqualTo(MIB / 4);
-        assertThat(back.carried(other.content()).tcpBytes()).isEqualTo(MIB / 4);
+        assertThat(there.carried(overUdp).udpBytes()).isEqualTo(MIB / 4);
+        assertThat(back.carried(overTcp).tcpBytes()).isEqualTo(MIB / 4);
     }
 
     @Test
@@ -141,9 +141,9 @@ class LanesTest {
         remote.follow(source.content(), follower, TransportChoice.UDP);
         assertThat(follower.next()).isEqualTo("holds 4 of 4 chunks");
         source.lose(2);
-        int missing = remote.request(source.content(), new BlockRun(new ChunkIndex(2), 0, 16));
+        int missing = remote.request(follower, new BlockRun(new ChunkIndex(2), 0, 16));
         assertThat(follower.next()).isEqualTo("refused " + missing + " NOT_HELD");
-        int held = remote.request(source.content(), new BlockRun(new ChunkIndex(3), 0, 16));
+        int held = remote.request(follower, new BlockRun(new ChunkIndex(3), 0, 16));
         assertThat(follower.next()).isEqualTo("blocks " + held);
     }
 
@@ -156,13 +156,13 @@ class LanesTest {
         RemotePeer remote = alice.connect(bob);
         remote.follow(source.content(), follower, TransportChoice.UDP);
         assertThat(follower.next()).isEqualTo("holds 4 of 4 chunks");
-        int request = remote.request(source.content(), new BlockRun(new ChunkIndex(0), 0, 16));
+        int request = remote.request(follower, new BlockRun(new ChunkIndex(0), 0, 16));
         String answer = follower.next();
         if (answer.equals("busy " + request)) { // it was asked for before it was known that there will be no lane
-            request = remote.request(source.content(), new BlockRun(new ChunkIndex(0), 0, 16));
+            request = remote.request(follower, new BlockRun(new ChunkIndex(0), 0, 16));
             answer = follower.next();
         }
         assertThat(answer).isEqualTo("blocks " + request);
-        assertThat(remote.carried(source.content()).tcpBytes()).isEqualTo(MIB / 4);
+        assertThat(remote.carried(follower).tcpBytes()).isEqualTo(MIB / 4);
     }
 }

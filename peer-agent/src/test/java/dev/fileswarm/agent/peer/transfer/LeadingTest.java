@@ -57,10 +57,10 @@ class LeadingTest {
             follow(ben, seed);
             await().until(() -> !annas.suggested.isEmpty()); // seed listens to anna
             RecordingFollower seeds = follow(seed, anna); // and now wants to know itself
-            anna.connect(seed).unfollow(source.content(), Follow.Wish.DONE);
+            anna.connect(seed).unfollow(annas, Follow.Wish.DONE);
 
             RemotePeer toAnna = seed.connect(anna);
-            int request = toAnna.request(source.content(), new BlockRun(new ChunkIndex(0), 0, 16));
+            int request = toAnna.request(seeds, new BlockRun(new ChunkIndex(0), 0, 16));
             String line = seeds.next();
             while (line.startsWith("holds")) line = seeds.next(); // the answer to its first following may come late
             assertThat(line).isEqualTo("blocks " + request);

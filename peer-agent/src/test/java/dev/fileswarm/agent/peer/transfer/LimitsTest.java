@@ -84,7 +84,7 @@ class LimitsTest {
         RemotePeer remote = reader.connect(seed);
         remote.follow(source.content(), follower);
         assertThat(follower.next()).startsWith("holds");
-        int request = remote.request(source.content(), new BlockRun(new ChunkIndex(0), 0, 16));
+        int request = remote.request(follower, new BlockRun(new ChunkIndex(0), 0, 16));
 
         seed.traffic.up().limitBytesPerSecond(0);
 
@@ -121,7 +121,7 @@ class LimitsTest {
         for (int asked = 0, came = 0; came < wanted; ) {
             while (asked < wanted && asked - came < 8) {
                 ChunkIndex chunk = new ChunkIndex(asked++ % chunks);
-                remote.request(source.content(), new BlockRun(chunk, 0, 16));
+                remote.request(follower, new BlockRun(chunk, 0, 16));
             }
             assertThat(follower.next()).startsWith("blocks");
             came++;

@@ -98,7 +98,7 @@ final class LinkThroughput {
                 follower.done.get();
                 double seconds = (System.nanoTime() - startNanos) / 1e9;
                 double cpuSeconds = (cpuNanos() - startCpuNanos) / 1e9;
-                remote.unfollow(follower.content, Follow.Wish.DONE);
+                remote.unfollow(follower, Follow.Wish.DONE);
                 System.out.printf(
                         "%s, %s: %d MiB in %.2f s: %.0f MB/s; this process used %.2f s of CPU%n",
                         twoProcesses ? "two processes" : "one process",
@@ -252,7 +252,7 @@ final class LinkThroughput {
             if (nextChunk == content.layout().chunkCount()) return;
             ChunkIndex chunk = new ChunkIndex(nextChunk);
             int count = Math.min(64, content.layout().blockCount(chunk) - nextBlock);
-            remote.request(content, new BlockRun(chunk, nextBlock, count));
+            remote.request(this, new BlockRun(chunk, nextBlock, count));
             nextBlock += count;
             if (nextBlock == content.layout().blockCount(chunk)) {
                 nextChunk++;

@@ -304,7 +304,7 @@ class PeerPoolLinksTest {
         links.getFirst().follow(source.content(), follower);
         try {
             boolean isServed = follower.next().startsWith("holds");
-            links.getFirst().unfollow(source.content(), Follow.Wish.DONE);
+            links.getFirst().unfollow(follower, Follow.Wish.DONE);
             return isServed && server.pool.peers().size() == 1;
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

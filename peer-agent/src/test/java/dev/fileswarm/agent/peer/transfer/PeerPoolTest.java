@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.peer.wire.CloseReason;
+import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
@@ -11,6 +12,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Scope;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,29 @@ class PeerPoolTest {
     }
 
     @Test
+    void followersOfOneContentShareItsMapAndGetTheirOwnAnswers() throws Exception {
+        HeldUpSource source = new HeldUpSource(1, MIB);
+        bob.share(source);
+        RemotePeer remote = alice.connect(bob);
+        RecordingFollower first = new RecordingFollower();
+        RecordingFollower second = new RecordingFollower();
+        for (RecordingFollower follower : List.of(first, second)) {
+            remote.follow(source.content(), follower);
+            assertThat(follower.next()).isEqualTo("holds 4 of 4 chunks");
+        }
+        remote.request(first, new BlockRun(new ChunkIndex(0), 0, 1));
+        int request = remote.request(second, new BlockRun(new ChunkIndex(3), 0, 16));
+
+        remote.unfollow(first, Follow.Wish.STOPPED);
+        source.letThrough.release(100);
+
+        assertThat(second.next()).isEqualTo("blocks " + request);
+        assertThat(second.dataOf(request)).isEqualTo(Arrays.copyOfRange(source.bytes, 3 * MIB / 4, MIB));
+        assertThat(remote.carried(second).bytes()).isEqualTo(MIB / 4);
+        assertThat(first.lines).isEmpty();
+    }
+
+    @Test
     void blocksThatAreAskedForComeFromTheOtherPeer() throws Exception {
         MemorySource source = new MemorySource(1, 3 * MIB + 777);
         bob.share(source);
@@ -49,10 +74,10 @@ class PeerPoolTest {
         remote.follow(source.content(), follower);
         assertThat(follower.next()).isEqualTo("holds 13 of 13 chunks");
 
-        int first = remote.request(source.content(), new BlockRun(new ChunkIndex(3), 0, 16));
+        int first = remote.request(follower, new BlockRun(new ChunkIndex(3), 0, 16));
         assertThat(follower.next()).isEqualTo("blocks " + first);
         assertThat(follower.dataOf(first)).isEqualTo(Arrays.copyOfRange(source.bytes, 3 * MIB / 4, MIB));
-        int last = remote.request(source.content(), new BlockRun(new ChunkIndex(12), 0, 1));
+        int last = remote.request(follower, new BlockRun(new ChunkIndex(12), 0, 1));
         assertThat(follower.next()).isEqualTo("blocks " + last);
         assertThat(follower.dataOf(last)).isEqualTo(Arrays.copyOfRange(source.bytes, 3 * MIB, 3 * MIB + 777));
     }
@@ -66,7 +91,7 @@ class PeerPoolTest {
         RecordingFollower follower = new RecordingFollower();
         back.follow(source.content(), follower);
         assertThat(follower.next()).isEqualTo("holds 4 of 4 chunks");
-        int request = back.requestChunkHashes(source.content(), 1, 3);
+        int request = back.requestChunkHashes(follower, 1, 3);
         assertThat(follower.next()).isEqualTo("hashes " + request + " from 1 count 3");
         assertThat(alice.events.lines).containsExactly("opened bob");
     }
@@ -87,7 +112,7 @@ class PeerPoolTest {
         source.lose(1);
         bob.pool.holdingChanged(source.content());
         assertThat(follower.next()).isEqualTo("holds 2 of 4 chunks");
-        int request = remote.request(source.content(), new BlockRun(new ChunkIndex(1), 0, 1));
+        int request = remote.request(follower, new BlockRun(new ChunkIndex(1), 0, 1));
         assertThat(follower.next()).isEqualTo("refused " + request + " NOT_HELD");
     }
 
@@ -98,7 +123,7 @@ class PeerPoolTest {
         RemotePeer remote = alice.connect(bob);
         remote.follow(unknown, follower);
         assertThat(follower.next()).isEqualTo("holds 0 of 4 chunks");
-        int request = remote.request(unknown, new BlockRun(new ChunkIndex(1), 0, 1));
+        int request = remote.request(follower, new BlockRun(new ChunkIndex(1), 0, 1));
         assertThat(follower.next()).isEqualTo("refused " + request + " UNKNOWN_CONTENT");
     }
 
@@ -121,7 +146,7 @@ class PeerPoolTest {
         bob.blocked.add(new PeerName("alice"));
         bob.pool.blocksChanged();
         assertThat(follower.next()).isEqualTo("gone DONE");
-        assertThat(remote.request(new MemorySource(5, MIB).content(), new BlockRun(new ChunkIndex(0), 0, 1)))
+        assertThat(remote.request(follower, new BlockRun(new ChunkIndex(0), 0, 1)))
                 .isZero();
     }
 

@@ -96,23 +96,19 @@ class PrivateFramesTest {
         boolean isReader = kind == Asker.READER || kind == Asker.READER_OF_A_LATER_EPOCH;
         for (TransportChoice transport : List.of(TransportChoice.TCP, TransportChoice.UDP)) {
             RecordingFollower follower = follow(secret.content(), SCOPE, transport);
-            assertThat(askForEverything(secret.content(), follower))
-                    .as("%s", transport)
-                    .isEqualTo(isReader ? SERVED : UNKNOWN);
-            assertThat(link.carried(secret.content()).udpBytes() > 0)
-                    .isEqualTo(isReader && transport == TransportChoice.UDP);
+            assertThat(askForEverything(follower)).as("%s", transport).isEqualTo(isReader ? SERVED : UNKNOWN);
+            assertThat(link.carried(follower).udpBytes() > 0).isEqualTo(isReader && transport == TransportChoice.UDP);
         }
         asker.openLanes(holder, 1);
-        assertThat(askForEverything(secret.content(), follow(secret.content(), SCOPE, TransportChoice.TCP)))
-                .as("a TCP lane")
-                .isEqualTo(isReader ? SERVED : UNKNOWN);
-        assertThat(link.carried(secret.content()).tcpLanes()).isEqualTo(isReader ? 1 : 0);
+        RecordingFollower follower = follow(secret.content(), SCOPE, TransportChoice.TCP);
+        assertThat(askForEverything(follower)).as("a TCP lane").isEqualTo(isReader ? SERVED : UNKNOWN);
+        assertThat(link.carried(follower).tcpLanes()).isEqualTo(isReader ? 1 : 0);
     }
 
     @Test
     void aRefusalIsThatOfAnUnknownContent() throws Exception {
         ContentId unknown = new MemorySource(2, 1 << 20).content();
-        assertThat(askForEverything(unknown, follow(unknown, Scope.PUBLIC, TransportChoice.TCP)))
+        assertThat(askForEverything(follow(unknown, Scope.PUBLIC, TransportChoice.TCP)))
                 .isEqualTo(UNKNOWN);
     }
 
@@ -124,7 +120,7 @@ class PrivateFramesTest {
         assertThat(follower.next()).startsWith("holds");
 
         holder.pool.chunkVerified(secret.content(), SCOPE, FIRST);
-        link.requestChunkHashes(secret.content(), 0, 1);
+        link.requestChunkHashes(follower, 0, 1);
 
         assertThat(follower.next()).startsWith(kind == Asker.READER ? "holds more" : "refused");
     }
@@ -146,7 +142,7 @@ class PrivateFramesTest {
             if (kind == Asker.READER) {
                 await().until(() -> !follower.suggested.isEmpty());
             } else {
-                assertThat(askForEverything(secret.content(), follower)).isEqualTo(UNKNOWN);
+                assertThat(askForEverything(follower)).isEqualTo(UNKNOWN);
                 assertThat(follower.suggested).isEmpty();
             }
         }
@@ -155,10 +151,12 @@ class PrivateFramesTest {
     @Test
     void aReadersPublicDownloadOfTheSameIdGetsNothing() throws Exception {
         become(Asker.READER);
-        assertThat(askForEverything(secret.content(), follow(secret.content(), SCOPE, TransportChoice.TCP)))
-                .isEqualTo(SERVED);
-        assertThat(askForEverything(secret.content(), follow(secret.content(), Scope.PUBLIC, TransportChoice.TCP)))
+        RecordingFollower reader = follow(secret.content(), SCOPE, TransportChoice.TCP);
+        assertThat(askForEverything(reader)).isEqualTo(SERVED);
+        assertThat(askForEverything(follow(secret.content(), Scope.PUBLIC, TransportChoice.TCP)))
                 .isEqualTo(UNKNOWN);
+        assertThat(reader.next()).isEqualTo("gone LOST");
+        assertThat(link.request(reader, new BlockRun(FIRST, 0, 1))).isZero();
     }
 
     @ParameterizedTest
@@ -167,15 +165,15 @@ class PrivateFramesTest {
         asker.openLanes(holder, lanes);
         become(Asker.READER);
         RecordingFollower follower = follow(secret.content(), SCOPE, TransportChoice.TCP);
-        assertThat(askForEverything(secret.content(), follower)).isEqualTo(SERVED);
+        assertThat(askForEverything(follower)).isEqualTo(SERVED);
 
         holderGrants.put(SCOPE, cluster.grant(SCOPE, holder.identity.key(), EPOCH + 1, tomorrow));
         holder.pool.grantChanged(SCOPE);
-        assertThat(askForEverything(secret.content(), follower)).isEqualTo(UNKNOWN);
+        assertThat(askForEverything(follower)).isEqualTo(UNKNOWN);
 
         become(Asker.READER_OF_A_LATER_EPOCH);
         asker.pool.grantChanged(SCOPE);
-        assertThat(askForEverything(secret.content(), follower)).isEqualTo(SERVED);
+        assertThat(askForEverything(follower)).isEqualTo(SERVED);
     }
 
     @ParameterizedTest
@@ -185,7 +183,7 @@ class PrivateFramesTest {
         if (isExpired) holderGrants.put(SCOPE, cluster.grant(SCOPE, holder.identity.key(), EPOCH, Instant.EPOCH));
         else holderGrants.remove(SCOPE);
 
-        assertThat(askForEverything(secret.content(), follow(secret.content(), SCOPE, TransportChoice.TCP)))
+        assertThat(askForEverything(follow(secret.content(), SCOPE, TransportChoice.TCP)))
                 .isEqualTo(UNKNOWN);
     }
 
@@ -204,7 +202,7 @@ class PrivateFramesTest {
             follower.base = Optional.of(LocalBase.atSameOffsets(secret.asBase(), next.content()));
             link.follow(next.content(), follower);
 
-            assertThat(askForEverything(next.content(), follower)).isEqualTo(SERVED);
+            assertThat(askForEverything(follower)).isEqualTo(SERVED);
             assertThat(follower.savedBytes.get() > 0).as("%s", scope).isEqualTo(scope.equals(SCOPE));
         }
     }
@@ -250,12 +248,12 @@ class PrivateFramesTest {
     }
 
     /** Returns the next chunk map and the answers to each kind of request, without their request numbers. */
-    private List<String> askForEverything(ContentId content, RecordingFollower follower) throws InterruptedException {
+    private List<String> askForEverything(RecordingFollower follower) throws InterruptedException {
         List<String> answers = new ArrayList<>(List.of(follower.next()));
         for (IntSupplier request : List.<IntSupplier>of(
-                () -> link.requestChunkHashes(content, 0, 4),
-                () -> link.requestBlockHashes(content, FIRST, 0, 1),
-                () -> link.request(content, new BlockRun(FIRST, 0, 1)))) {
+                () -> link.requestChunkHashes(follower, 0, 4),
+                () -> link.requestBlockHashes(follower, FIRST, 0, 1),
+                () -> link.request(follower, new BlockRun(FIRST, 0, 1)))) {
             int number = request.getAsInt();
             answers.add(follower.next().replaceFirst(" " + number, ""));
         }

@@ -251,11 +251,6 @@ public final class SimulatedEnd implements Leading.Led {
     }
 
     @Override
-    public void endListening(ContentId content, Follower ear) {
-        if (followed.remove(content, ear)) run(session.unfollow(content, Follow.Wish.DONE));
-    }
-
-    @Override
     public void suggest(ContentId content, List<ChunkIndex> chunks) {
         if (session.isFollowedByThem(content)) send(new Suggest(content, chunks));
     }
@@ -292,30 +287,44 @@ public final class SimulatedEnd implements Leading.Led {
     }
 
     @Override
-    public void unfollow(ContentId content, Follow.Wish why) {
-        followed.remove(content);
-        run(session.unfollow(content, why));
+    public Carried carried(Follower follower) {
+        return Carried.NOTHING;
     }
 
     @Override
-    public int request(ContentId content, BlockRun run) {
-        return sent(session.requestBlocks(content, run, Route.LINK))
+    public void unfollow(Follower follower, Follow.Wish why) {
+        contentOf(follower).ifPresent(content -> {
+            followed.remove(content);
+            run(session.unfollow(content, why));
+        });
+    }
+
+    private Optional<ContentId> contentOf(Follower follower) {
+        for (var entry : followed.entrySet()) {
+            if (entry.getValue() == follower) return Optional.of(entry.getKey());
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public int request(Follower follower, BlockRun run) {
+        return sent(contentOf(follower).flatMap(content -> session.requestBlocks(content, run, Route.LINK)))
                 .map(Request::request)
                 .orElse(0);
     }
 
     @Override
-    public int requestChunkHashes(ContentId content, int first, int count) {
-        return requestHashes(content, HashesRequest.Level.CHUNKS, new ChunkIndex(0), first, count);
+    public int requestChunkHashes(Follower follower, int first, int count) {
+        return requestHashes(follower, HashesRequest.Level.CHUNKS, new ChunkIndex(0), first, count);
     }
 
     @Override
-    public int requestBlockHashes(ContentId content, ChunkIndex chunk, int first, int count) {
-        return requestHashes(content, HashesRequest.Level.BLOCKS, chunk, first, count);
+    public int requestBlockHashes(Follower follower, ChunkIndex chunk, int first, int count) {
+        return requestHashes(follower, HashesRequest.Level.BLOCKS, chunk, first, count);
     }
 
-    private int requestHashes(ContentId content, HashesRequest.Level level, ChunkIndex chunk, int first, int count) {
-        return sent(session.requestHashes(content, level, chunk, first, count))
+    private int requestHashes(Follower follower, HashesRequest.Level level, ChunkIndex chunk, int first, int count) {
+        return sent(contentOf(follower).flatMap(content -> session.requestHashes(content, level, chunk, first, count)))
                 .map(HashesRequest::request)
                 .orElse(0);
     }

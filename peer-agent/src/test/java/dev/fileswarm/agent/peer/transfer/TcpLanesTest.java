@@ -44,7 +44,7 @@ class TcpLanesTest extends LaneFixture {
         assertAllArrive(heldUp, requests);
         assertThat(link.isDialled()).isNotEqualTo(holderDials);
         assertThat(Set.copyOf(heldUp.readers)).hasSize(9);
-        assertThat(link.carried(heldUp.content())).hasToString("8388608 bytes over TCP with 8 lanes");
+        assertThat(link.carried(follower)).hasToString("8388608 bytes over TCP with 8 lanes");
     }
 
     @Test
@@ -71,7 +71,7 @@ class TcpLanesTest extends LaneFixture {
     @Test
     void aStalledLaneReturnsItsRequests() throws Exception {
         follow(heldUp, 1);
-        int stalled = link.request(heldUp.content(), chunk(0));
+        int stalled = link.request(follower, chunk(0));
         link.tick();
 
         clock.advance(LaneScheduler.STALL_TIMEOUT.multipliedBy(2));
@@ -102,8 +102,9 @@ class TcpLanesTest extends LaneFixture {
         assertThat(holder.pool.uploads().getFirst().carried().tcpLanes()).isEqualTo(2);
 
         RemotePeer second = peer("second").connect(holder);
-        second.follow(source.content(), new RecordingFollower());
-        second.request(source.content(), chunk(0));
+        RecordingFollower other = new RecordingFollower();
+        second.follow(source.content(), other);
+        second.request(other, chunk(0));
 
         awaitNoLanes();
     }
@@ -129,14 +130,14 @@ class TcpLanesTest extends LaneFixture {
     }
 
     private byte[] fetch(MemorySource content, int chunk) throws InterruptedException {
-        int request = link.request(content.content(), chunk(chunk));
+        int request = link.request(follower, chunk(chunk));
         assertThat(follower.next()).isEqualTo("blocks " + request);
         return follower.data.remove(request).toByteArray();
     }
 
     private List<Integer> requestAll(MemorySource content) {
         return IntStream.range(0, CHUNKS)
-                .mapToObj(index -> link.request(content.content(), chunk(index)))
+                .mapToObj(index -> link.request(follower, chunk(index)))
                 .toList();
     }
 

@@ -100,8 +100,7 @@ class TornLinksTest {
         private void ask() {
             int first = random.nextInt(16);
             int request = remote.request(
-                    source.content(),
-                    new BlockRun(new ChunkIndex(random.nextInt(16)), first, 1 + random.nextInt(16 - first)));
+                    this, new BlockRun(new ChunkIndex(random.nextInt(16)), first, 1 + random.nextInt(16 - first)));
             if (random.nextInt(cancelEvery) == 0) {
                 remote.cancel(request);
                 ask();

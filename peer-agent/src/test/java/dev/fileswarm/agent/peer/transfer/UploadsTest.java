@@ -246,7 +246,7 @@ class UploadsTest {
             bob.share(source);
             Asker asker = new Asker(alice, bob, source);
             assertThat(asker.answerTo(asker.request(0))).startsWith("blocks");
-            asker.remote.unfollow(source.content(), wish);
+            asker.remote.unfollow(asker.follower, wish);
             await().until(() -> bob.events.lines.contains("upload to alice ends after " + MIB / 4 + ": " + heard));
             await().until(() -> doubts.get() == (wish == Follow.Wish.BAD_DATA ? 1 : 0));
         }
@@ -267,7 +267,7 @@ class UploadsTest {
             Asker asker = new Asker(alice, bob, source);
             assertThat(asker.answerTo(asker.request(0))).startsWith("blocks");
             assertThat(asker.answerTo(asker.request(1))).endsWith("FILE_CHANGED");
-            asker.remote.unfollow(source.content(), Follow.Wish.DONE);
+            asker.remote.unfollow(asker.follower, Follow.Wish.DONE);
             String end = "upload to alice ends after " + MIB / 4 + ": this machine refused the remaining requests";
             await().until(() -> bob.events.lines.contains(end));
         }
@@ -287,7 +287,7 @@ class UploadsTest {
         }
 
         int request(int chunk) {
-            return remote.request(source.content(), new BlockRun(new ChunkIndex(chunk), 0, 16));
+            return remote.request(follower, new BlockRun(new ChunkIndex(chunk), 0, 16));
         }
 
         String answerTo(int request) {

@@ -11,7 +11,6 @@ import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
-import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Scope;
 import java.nio.ByteBuffer;
@@ -48,7 +47,6 @@ final class PeerLink implements Follower {
 
     private final PeerName name;
     private final RemotePeer remote;
-    private final ContentId content;
     private final Scope scope;
     private final Optional<LocalBase> base;
     private final Inbox inbox;
@@ -62,7 +60,6 @@ final class PeerLink implements Follower {
         this.name = name;
         this.remote = remote;
         this.scope = scope;
-        this.content = plan.content();
         this.base = plan.base();
         this.inbox = inbox;
         this.behind = new WriteBehind("fileswarm-blocks-" + name, clock);
@@ -90,7 +87,7 @@ final class PeerLink implements Follower {
     /** Which transport carried how much so far. */
     Carried carried() {
         Carried atEnd = carriedAtEnd;
-        return atEnd != null ? atEnd : remote.carried(content);
+        return atEnd != null ? atEnd : remote.carried(this);
     }
 
     void sample(long nowNanos) {
@@ -186,7 +183,7 @@ final class PeerLink implements Follower {
     @Override
     public void gone(CloseReason reason, String why) {
         behind.drain();
-        carriedAtEnd = remote.carried(content);
+        carriedAtEnd = remote.carried(this);
         inbox.post(this, ask -> new DownloadEvent.Gone(name, reason, why), NO_REQUEST, true);
     }
 }

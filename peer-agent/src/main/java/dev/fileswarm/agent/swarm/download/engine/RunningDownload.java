@@ -348,16 +348,16 @@ public final class RunningDownload {
             case DownloadAction.Dial dial -> errands.dial(dial.source());
             case DownloadAction.AskBlocks ask -> {
                 PeerLink link = links.get(ask.peer());
-                asked(link, ask.ask(), link.remote().request(plan.content(), ask.run()));
+                asked(link, ask.ask(), link.remote().request(link, ask.run()));
             }
             case DownloadAction.AskChunkHashes ask -> {
                 PeerLink link = links.get(ask.peer());
-                asked(link, ask.ask(), link.remote().requestChunkHashes(plan.content(), ask.first(), ask.count()));
+                asked(link, ask.ask(), link.remote().requestChunkHashes(link, ask.first(), ask.count()));
             }
             case DownloadAction.AskBlockHashes ask -> {
                 PeerLink link = links.get(ask.peer());
                 RemotePeer remote = link.remote();
-                int request = remote.requestBlockHashes(plan.content(), ask.chunk(), ask.first(), ask.count());
+                int request = remote.requestBlockHashes(link, ask.chunk(), ask.first(), ask.count());
                 asked(link, ask.ask(), request);
             }
             case DownloadAction.Withdraw withdraw -> {
@@ -424,7 +424,7 @@ public final class RunningDownload {
 
     private void unfollow(PeerLink link, Follow.Wish why) {
         carried = carried.plus(link.carried());
-        link.remote().unfollow(plan.content(), why);
+        link.remote().unfollow(link, why);
     }
 
     private void tell(DownloadEvent event) {

@@ -123,7 +123,7 @@ public final class SteppedDownload {
         if (isFollowed || !download.isLinked(name)) return;
         if (known != null) {
             known.isCurrent = false;
-            known.remote.unfollow(plan.content(), Follow.Wish.DONE);
+            known.remote.unfollow(known, Follow.Wish.DONE);
         }
         Link link = new Link(name, remote);
         links.put(name, link);
@@ -169,11 +169,11 @@ public final class SteppedDownload {
             case DownloadAction.AskBlocks ask -> askBlocks(ask);
             case DownloadAction.AskChunkHashes ask -> {
                 Link link = link(ask.peer());
-                link.asked(ask.ask(), link.remote.requestChunkHashes(plan.content(), ask.first(), ask.count()));
+                link.asked(ask.ask(), link.remote.requestChunkHashes(link, ask.first(), ask.count()));
             }
             case DownloadAction.AskBlockHashes ask -> {
                 Link link = link(ask.peer());
-                int request = link.remote.requestBlockHashes(plan.content(), ask.chunk(), ask.first(), ask.count());
+                int request = link.remote.requestBlockHashes(link, ask.chunk(), ask.first(), ask.count());
                 link.asked(ask.ask(), request);
             }
             case DownloadAction.Withdraw withdraw -> {
@@ -184,7 +184,7 @@ public final class SteppedDownload {
                 Link link = links.remove(drop.peer());
                 if (link == null) return;
                 link.isCurrent = false;
-                link.remote.unfollow(plan.content(), drop.why());
+                link.remote.unfollow(link, drop.why());
             }
             case DownloadAction.KeepManifest keep -> {
                 Manifest manifest = keep.manifest();
@@ -222,7 +222,7 @@ public final class SteppedDownload {
         if (download.selection().owedBytes(ask.peer()) > MAX_OWED_BYTES)
             throw new AssertionError(
                     ask.peer() + " owes " + download.selection().owedBytes(ask.peer()) + " bytes");
-        link.asked(ask.ask(), link.remote.request(plan.content(), ask.run()));
+        link.asked(ask.ask(), link.remote.request(link, ask.run()));
     }
 
     private Link link(PeerName peer) {
