@@ -157,7 +157,6 @@ class ArchitectureTest {
                         ROOT + ".app.localapi..",
                         ROOT + ".app.page..",
                         ROOT + ".gateway.http..",
-                        ROOT + ".gateway.cache..",
                         ROOT + ".fleet.metrics..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("io.javalin..", "org.eclipse.jetty.."))

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  * @param limits of what is sent and received, to begin with
  * @param subscriptions those that the settings define
  * @param pushCacheBytes the space for the caches of all folders that are pushed in place
+ * @param streamCacheBytes the space for the streams of one content
  * @param software name and version, told to other peers
  */
 public record AgentSettings(
@@ -44,6 +45,7 @@ public record AgentSettings(
         DiskReserve.Size reservedSpace,
         long pushCacheBytes,
         BucketSettings buckets,
+        long streamCacheBytes,
         String software) {
     public Path file(HomeFile file) {
         return file.in(home);

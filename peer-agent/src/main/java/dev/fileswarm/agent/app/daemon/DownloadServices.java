@@ -20,6 +20,7 @@ import dev.fileswarm.agent.sharing.download.targets.JobTargets;
 import dev.fileswarm.agent.sharing.download.targets.LostVersions;
 import dev.fileswarm.agent.sharing.download.targets.Meetings;
 import dev.fileswarm.agent.sharing.download.targets.StreamDownloads;
+import dev.fileswarm.agent.sharing.download.targets.StreamReaders;
 import dev.fileswarm.agent.sharing.download.targets.Transfers;
 import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
@@ -106,9 +107,9 @@ record DownloadServices(
                 network.duplicate(),
                 network.connectivity());
         LostVersions lostVersions = new LostVersions(network.tracker(), artifacts.lookup());
-        StreamDownloads streams = new StreamDownloads(
-                transfers, indexes, lostVersions, StoreFile.STREAMS.in(settings.file(HomeFile.STORE)));
-
+        StreamReaders readers = new StreamReaders(
+                transfers, StoreFile.STREAMS.in(settings.file(HomeFile.STORE)), settings.streamCacheBytes());
+        StreamDownloads streams = new StreamDownloads(readers, indexes, lostVersions);
         JobTargets targets =
                 new JobTargets(unfinished, transfers, indexes, seeder, held, new DiskReserve(settings.reservedSpace()));
         FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.app.daemon;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Fingerprint;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.http.ArtifactReader;
 import dev.fileswarm.agent.gateway.http.ArtifactsRoute;
 import dev.fileswarm.agent.gateway.http.FilesRoute;
@@ -21,6 +20,7 @@ import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.GatewayUsage;
@@ -28,6 +28,8 @@ import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.agent.service.gateway.SignedLink;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.TagReading;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
+import dev.fileswarm.agent.sharing.download.reader.LocalData;
 import dev.fileswarm.agent.sharing.download.targets.OnDemandTransfers;
 import dev.fileswarm.agent.sharing.download.targets.Transfers;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
@@ -116,8 +118,11 @@ public final class Gateways implements GatewayService, AutoCloseable {
             GatewayFolder folder = GatewayFolder.open(agent.file(HomeFile.STORE));
             String token = folder.token();
             Path scratch = folder.emptiedScratch();
-            ContentReader.Swarm swarm =
-                    new ContentReader.Swarm(parts.library(), new OnDemandTransfers(parts.transfers()));
+            ContentReader.Swarm swarm = new ContentReader.Swarm(
+                    parts.library(),
+                    LocalData.Use.TRUSTED,
+                    new OnDemandTransfers(parts.transfers(), FetchOptions.DEFAULT),
+                    _ -> {});
             ContentReader reader = opened.add(new ContentReader(
                     folder.cache(),
                     scratch,

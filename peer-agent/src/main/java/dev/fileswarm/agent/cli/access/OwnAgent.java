@@ -25,6 +25,7 @@ import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
+import dev.fileswarm.agent.sharing.download.targets.StreamReaders;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
@@ -120,6 +121,7 @@ public final class OwnAgent {
                 DiskSettings.reservedSpace(config),
                 invocation.isJob() ? 0 : pushCacheBytes(config),
                 new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
+                StreamReaders.DEFAULT_CACHE_BYTES,
                 "fileswarm " + Program.version());
     }
 

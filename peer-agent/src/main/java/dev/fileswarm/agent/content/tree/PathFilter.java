@@ -1,8 +1,10 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.Iterator;
@@ -106,6 +108,19 @@ public final class PathFilter {
         ChunkSet chunks = ChunkSet.none(layout.chunkCount());
         filesOf(index).flatMap(file -> BodyRange.chunksOf(index.body(), file)).forEach(chunks::add);
         return chunks;
+    }
+
+    /** The ranges of the body that hold the selected files, in order. Neighbours share a range, with any padding between them. */
+    public List<ByteSpan> spansOf(TreeIndex index) {
+        List<ByteSpan> spans = new ArrayList<>();
+        boolean isOpen = false;
+        for (TreeEntry.File file : index.filesOfSize(size -> size > 0)) {
+            boolean isSelected = selects(file);
+            if (isSelected)
+                spans.add(new ByteSpan(isOpen ? spans.removeLast().start() : file.bodyOffset(), file.bodyEnd()));
+            isOpen = isSelected;
+        }
+        return spans;
     }
 
     /** The chunks that lie wholly within the selected files, and that a receiver can therefore serve. */

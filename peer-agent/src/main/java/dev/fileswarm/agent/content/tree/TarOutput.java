@@ -1,8 +1,7 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.hash.StreamHasher;
-import dev.fileswarm.protocol.content.ChunkLayout;
-import dev.fileswarm.protocol.content.ChunkSet;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,13 +12,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the chunks of a body, written in order, into a POSIX (pax) tar stream of the selected entries. A file whose id is wrong
+ * Turns the {@linkplain PathFilter#spansOf selected ranges} of a body into a POSIX (pax) tar stream of the selected entries. A file whose id is wrong
  * fails before its last byte is passed on, so a reader sees a truncated archive. Of a view of one file, it passes on just the bytes.
  *
  * <p>Only {@link #finish} ends the archive and flushes it. The destination is never closed. Not thread-safe.
@@ -30,8 +30,7 @@ public final class TarOutput extends OutputStream {
     private static final int EXECUTABLE_MODE = Integer.parseInt("755", 8);
     private static final int LINK_MODE = Integer.parseInt("777", 8);
 
-    private final ChunkLayout layout;
-    private final ChunkSet chunks;
+    private final Iterator<ByteSpan> spans;
     private final String topFolder;
     private final Iterator<TreeEntry> entries;
     private final OutputStream buffered;
@@ -48,20 +47,13 @@ public final class TarOutput extends OutputStream {
     /** The body offset of the next byte. */
     private long position;
 
-    /** The file whose bytes did not match its id, if a write has found one. */
-    private volatile TreeEntry.@Nullable File mismatched;
+    private long spanEnd;
+    private final AtomicLong writtenFiles = new AtomicLong();
 
-    /**
-     * @param chunks the chunks that will be written, which must include {@link PathFilter#chunksOf}
-     * @param topFolder the name of the folder in the archive that holds the tree
-     */
-    public TarOutput(TreeIndex index, PathFilter filter, ChunkSet chunks, String topFolder, OutputStream destination)
+    /** Starts an archive that has the tree in a folder of the given name. */
+    public TarOutput(TreeIndex index, PathFilter filter, String topFolder, OutputStream destination)
             throws IOException {
-        ChunkSet missing = filter.chunksOf(index);
-        missing.removeAll(chunks);
-        if (!missing.isEmpty()) throw new IllegalArgumentException("the selected files also need " + missing);
-        this.layout = index.body().layout();
-        this.chunks = chunks.copy();
+        this.spans = filter.spansOf(index).iterator();
         this.topFolder = topFolder;
         this.entries = filter.entriesOf(index).iterator();
         this.buffered = new BufferedOutputStream(destination, BUFFER_BYTES);
@@ -73,7 +65,6 @@ public final class TarOutput extends OutputStream {
         tar.setAddPaxHeadersForNonAsciiNames(true);
         tar.putArchiveEntry(header("", TarConstants.LF_DIR, EXECUTABLE_MODE));
         advanceToNextFile();
-        skipAbsentChunks();
     }
 
     @Override
@@ -85,12 +76,9 @@ public final class TarOutput extends OutputStream {
     public void write(byte[] bytes, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, bytes.length);
         for (int done = 0; done < length; ) {
-            if (position == layout.sizeBytes()) throw new IOException("more bytes were written than the chunks have");
-            long restOfChunk = layout.maxChunkLength() - position % layout.maxChunkLength();
-            int count = consume(bytes, offset + done, (int) Math.min(length - done, restOfChunk));
+            int count = consume(bytes, offset + done, length - done);
             done += count;
             position += count;
-            if (count == restOfChunk) skipAbsentChunks();
         }
     }
 
@@ -106,22 +94,25 @@ public final class TarOutput extends OutputStream {
         buffered.flush();
     }
 
-    /** Fails if a write has found a wrong file id. Any thread may call this. */
-    public void requireValidIndex() throws InvalidIndexException {
-        TreeEntry.File file = mismatched;
-        if (file != null) throw InvalidIndexException.wrongFileId(file);
+    /** Any thread may call this. */
+    public long writtenFiles() {
+        return writtenFiles.get();
     }
 
-    /** Passes on bytes of the current file, or drops bytes that no selected file has. Returns how many it took. */
+    /** Passes on bytes of the current file, or drops padding. Returns how many it took. */
     private int consume(byte[] bytes, int offset, int length) throws IOException {
         TreeEntry.File file = current;
-        if (file == null) return (int) Math.min(length, layout.sizeBytes() - position);
+        if (file == null) throw new IOException("more bytes were written than the selected files have");
+        if (position == spanEnd) {
+            ByteSpan next = spans.next();
+            position = next.start();
+            spanEnd = next.end();
+        }
         if (position < file.bodyOffset()) return (int) Math.min(length, file.bodyOffset() - position);
         int count = (int) Math.min(length, file.bodyEnd() - position);
         boolean endsFile = position + count == file.bodyEnd();
         hasher.update(bytes, offset, count);
         if (endsFile && !hasher.finish().equals(file.content())) {
-            mismatched = file;
             throw InvalidIndexException.wrongFileId(file);
         }
         tar.write(bytes, offset, count);
@@ -132,6 +123,7 @@ public final class TarOutput extends OutputStream {
 
     /** Closes the open entry, and writes entries up to the header of the next file that has bytes. */
     private void advanceToNextFile() throws IOException {
+        if (current != null) writtenFiles.incrementAndGet();
         current = null;
         tar.closeArchiveEntry();
         while (entries.hasNext()) {
@@ -141,15 +133,9 @@ public final class TarOutput extends OutputStream {
                 current = file;
                 return;
             }
+            if (entry instanceof TreeEntry.File) writtenFiles.incrementAndGet();
             tar.closeArchiveEntry();
         }
-    }
-
-    /** Moves from a chunk border to the start of the next chunk that will be written. */
-    private void skipAbsentChunks() {
-        if (position == layout.sizeBytes()) return;
-        int next = chunks.nextFrom((int) (position / layout.maxChunkLength()));
-        position = next < 0 ? layout.sizeBytes() : next * layout.maxChunkLength();
     }
 
     private TarArchiveEntry header(TreeEntry entry) {

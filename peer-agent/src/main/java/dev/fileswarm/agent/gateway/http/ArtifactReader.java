@@ -2,11 +2,11 @@ package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.tree.TreeId;
-import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;

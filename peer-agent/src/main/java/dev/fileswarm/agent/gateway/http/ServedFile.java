@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.time.Instant;

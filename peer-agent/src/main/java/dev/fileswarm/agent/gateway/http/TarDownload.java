@@ -7,16 +7,12 @@ import dev.fileswarm.agent.content.tree.TarOutput;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.TreeProblems;
-import dev.fileswarm.protocol.content.ChunkIndex;
-import dev.fileswarm.protocol.content.ChunkLayout;
-import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import java.io.IOException;
 import java.nio.channels.Channels;
-import java.nio.channels.WritableByteChannel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,24 +38,16 @@ record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder fo
                 : PathFilter.of(List.of(literalPattern(folder.path())), List.of());
         PathFilter filter = ofFolder.within(index);
         String topFolder = index.rootPath().isEmpty() ? version.name() : TreePaths.name(index.rootPath());
-        ChunkSet chunks = filter.chunksOf(index);
         try {
-            TarOutput tar = new TarOutput(index, filter, chunks, topFolder, exchange.body());
-            copy(chunks, reader, Channels.newChannel(tar));
+            TarOutput tar = new TarOutput(index, filter, topFolder, exchange.body());
+            reader.copy(
+                    new ScopedContent(index.body(), version.scope()),
+                    filter.spansOf(index),
+                    Channels.newChannel(tar)::write);
             tar.finish();
         } catch (InvalidIndexException e) {
             throw TreeProblems.of(e, version.reference());
         }
-    }
-
-    /** The files of a folder are neighbours in the body, so their chunks are one range. */
-    private void copy(ChunkSet chunks, ContentReader reader, WritableByteChannel tar)
-            throws AgentException, IOException, InterruptedException {
-        if (chunks.isEmpty()) return;
-        ChunkLayout layout = index.body().layout();
-        long start = layout.chunkOffset(new ChunkIndex(chunks.nextFrom(0)));
-        long lengthBytes = layout.lengthOf(chunks);
-        reader.copy(new ScopedContent(index.body(), version.scope()), start, lengthBytes, tar::write);
     }
 
     private void requireNoOutsideLink() throws Refusal {

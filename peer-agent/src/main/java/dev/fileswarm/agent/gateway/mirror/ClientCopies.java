@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.fileswarm.agent.gateway.cache.IncomingFiles;
+import dev.fileswarm.agent.sharing.download.reader.IncomingFiles;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.gateway.hub.ListingCache;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Answer;
 import dev.fileswarm.agent.gateway.mirror.Protocol.Query;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;

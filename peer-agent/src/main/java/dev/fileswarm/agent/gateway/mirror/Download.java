@@ -2,11 +2,11 @@ package dev.fileswarm.agent.gateway.mirror;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ScopedContent;
-import dev.fileswarm.agent.gateway.cache.IncomingFile;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.download.reader.IncomingFile;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
-import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.HubSource;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.ByteBuffer;

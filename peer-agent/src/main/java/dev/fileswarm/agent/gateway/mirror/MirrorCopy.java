@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
-import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.gateway.mirror;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
-import dev.fileswarm.agent.gateway.cache.ContentReader;
-import dev.fileswarm.agent.gateway.cache.IncomingFiles;
 import dev.fileswarm.agent.gateway.hub.Obstacle;
 import dev.fileswarm.agent.gateway.hub.PartialFile;
 import dev.fileswarm.agent.gateway.mirror.MirrorException.Reason;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
+import dev.fileswarm.agent.sharing.download.reader.IncomingFiles;
 import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.mirror;
 
-import dev.fileswarm.agent.gateway.cache.ContentReader;
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubFile;
 import dev.fileswarm.agent.gateway.hub.HubSource;
@@ -11,6 +10,7 @@ import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.gateway.MirrorOptions;
 import dev.fileswarm.agent.sharing.artifact.MirrorSignatures;
+import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import dev.fileswarm.agent.tracker.MirrorRecordClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.protocol.name.PeerName;

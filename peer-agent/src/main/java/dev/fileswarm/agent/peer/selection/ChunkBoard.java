@@ -12,7 +12,6 @@ import java.util.stream.Stream;
  * The missing chunks: fresh ones by rarity, begun ones with what came of them. Knows which of them a peer is best asked for.
  */
 final class ChunkBoard {
-    final boolean isInOrder;
     final Rarity rarity;
     private final ChunkLayout layout;
     private final ChunkOrder order;
@@ -27,19 +26,16 @@ final class ChunkBoard {
     /** The ranks to ask for before all others, most urgent first. */
     private int[] priorities = {};
 
-    private int horizon;
     private long supply;
 
-    ChunkBoard(ChunkLayout layout, ChunkSet missing, boolean isInOrder, ChunkOrder order) {
+    ChunkBoard(ChunkLayout layout, ChunkSet missing, ChunkOrder order) {
         this.layout = layout;
         this.missing = missing.copy();
-        this.isInOrder = isInOrder;
         this.order = order;
-        this.rarity = new Rarity(layout.chunkCount(), isInOrder);
+        this.rarity = new Rarity(layout.chunkCount());
         this.open = new RankSet(layout.chunkCount());
         this.begun = new BegunChunk[layout.chunkCount()];
         this.begunRanks = new RankSet(layout.chunkCount());
-        this.horizon = layout.chunkCount();
         missing.indexes().forEach(chunk -> rarity.addFresh(order.rankOf(chunk)));
     }
 
@@ -64,8 +60,7 @@ final class ChunkBoard {
 
     /** Whether one of these chunks passes the filter, which may be null, and has blocks that can be requested now. */
     boolean hasFree(RankSet among, RankSet filter) {
-        int fresh = rarity.rarest(among, filter);
-        return (fresh >= 0 && fresh < horizon) || open.firstCommon(among, filter) >= 0;
+        return rarity.rarest(among, filter) >= 0 || open.firstCommon(among, filter) >= 0;
     }
 
     boolean isMissing(ChunkIndex chunk) {
@@ -95,15 +90,9 @@ final class ChunkBoard {
         priorities = chunks.mapToInt(this::rankOf).toArray();
     }
 
-    /** Whether nothing is missing before the horizon. */
-    boolean isDoneAhead() {
-        return missing.indexes().limit(1).allMatch(chunk -> chunk >= horizon);
-    }
-
-    /** Moves the end of what may be asked for in order. */
-    void lookAheadTo(int endChunk) {
-        if (endChunk > horizon) supply++;
-        horizon = endChunk;
+    /** Whether readers wait for chunks. */
+    boolean hasPriorities() {
+        return priorities.length > 0;
     }
 
     /** How many missing chunks none of the peers that hold only a part holds. */
@@ -163,7 +152,6 @@ final class ChunkBoard {
         }
         BegunChunk current = peer.current;
         boolean canGoOn = current != null
-                && !isInOrder
                 && isBegun(current)
                 && current.hasFree()
                 && peer.holds.contains(current.rank)
@@ -171,10 +159,8 @@ final class ChunkBoard {
         if (canGoOn) return current;
         if (peer.isLed()) return suggestedTo(peer);
         int rank = open.firstCommon(peer.holds, peer.allowed);
-        int fresh = isInOrder || rank < 0 ? rarity.rarest(peer.holds, peer.allowed) : -1;
-        if (rank < 0 || fresh >= 0 && fresh < rank) rank = fresh;
-        if (rank < 0 || isInOrder && rank >= horizon) return null;
-        return begin(rank);
+        if (rank < 0) rank = rarity.rarest(peer.holds, peer.allowed);
+        return rank < 0 ? null : begin(rank);
     }
 
     private BegunChunk suggestedTo(PeerQueue peer) {
@@ -190,9 +176,7 @@ final class ChunkBoard {
 
     /** Whether all that may be asked for now is asked for. */
     boolean isNothingFree() {
-        int firstOpen = open.first();
-        int firstFresh = rarity.first();
-        return (firstOpen < 0 || firstOpen >= horizon) && (firstFresh < 0 || firstFresh >= horizon);
+        return open.isEmpty() && rarity.first() < 0;
     }
 
     /** Puts the chunk where it belongs after its blocks changed hands: open, taken, or fresh again. */

@@ -102,7 +102,8 @@ final class EndGame {
 
     private boolean isBetter(OpenAsk ask, double finishSeconds) {
         if (best == null) return true;
-        if (isFrontFirst && ask.chunk.rank != best.chunk.rank) return ask.chunk.rank < best.chunk.rank;
+        if (isFrontFirst && ask.chunk.rank != best.chunk.rank)
+            return ask.chunk.index.value() < best.chunk.index.value();
         return finishSeconds > bestFinishSeconds;
     }
 }

@@ -10,6 +10,6 @@ public enum FetchOrder {
     /** Rarest first, and among equals from a window that moves through the file. For a swarm whose members use the front early. */
     FRONT_FIRST,
 
-    /** As in the file: for a reader that waits for each chunk, or from a holder that reads a bucket. */
+    /** As in the file: only for a super-seeder that reads a bucket. */
     SEQUENTIAL
 }

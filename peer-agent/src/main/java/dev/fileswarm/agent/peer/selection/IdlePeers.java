@@ -45,7 +45,7 @@ final class IdlePeers {
         double leadSeconds = idle.isLed() || board.isNothingFree() ? 0 : LEAD_SECONDS;
         long copies = idle.asks.values().stream().filter(OpenAsk::isCopy).count();
         while (maxBlocks > 0 && copies < EndGame.MAX_COPIES) {
-            EndGame endGame = new EndGame(idle, maxBlocks, board.isInOrder, leadSeconds, nowNanos);
+            EndGame endGame = new EndGame(idle, maxBlocks, board.hasPriorities(), leadSeconds, nowNanos);
             endGame.consider(peers);
             OpenAsk original = endGame.original();
             if (original == null || !idle.hasGiven() && hasProvenGiver(original, nowNanos)) {

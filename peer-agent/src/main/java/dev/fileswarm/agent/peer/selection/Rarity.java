@@ -10,10 +10,9 @@ final class Rarity {
     private final int[] holders;
     private final RankSet[] freshByLevel;
 
-    /** @param ignored whether all chunks count as equally rare, so that the order of ranks alone decides */
-    Rarity(int chunkCount, boolean ignored) {
+    Rarity(int chunkCount) {
         this.holders = new int[chunkCount];
-        this.freshByLevel = new RankSet[ignored ? 1 : LEVELS];
+        this.freshByLevel = new RankSet[LEVELS];
         for (int level = 0; level < freshByLevel.length; level++) freshByLevel[level] = new RankSet(chunkCount);
     }
 
@@ -57,7 +56,7 @@ final class Rarity {
         return -1;
     }
 
-    /** A fresh chunk, the one of the lowest rank where rarity is ignored, or -1. */
+    /** A fresh chunk, or -1. */
     int first() {
         for (RankSet fresh : freshByLevel) {
             if (!fresh.isEmpty()) return fresh.first();

@@ -47,19 +47,13 @@ public final class Selection {
     /** @param missing the chunks that are wanted and not held yet */
     public static Selection rarestFirst(ChunkLayout layout, ChunkSet missing, DownLimit limit, long seed) {
         ChunkOrder order = ChunkOrder.shuffledInRuns(layout, seed);
-        return new Selection(layout, new ChunkBoard(layout, missing, false, order), limit);
+        return new Selection(layout, new ChunkBoard(layout, missing, order), limit);
     }
 
     /** See {@link FetchOrder#FRONT_FIRST}. */
     public static Selection frontFirst(ChunkLayout layout, ChunkSet missing, DownLimit limit, long seed) {
         ChunkOrder order = ChunkOrder.shuffledInWindows(layout.chunkCount(), seed);
-        return new Selection(layout, new ChunkBoard(layout, missing, false, order), limit);
-    }
-
-    /** Chunks in the order of the file, and none at or after {@link #lookAheadTo}. */
-    public static Selection inOrder(ChunkLayout layout, ChunkSet missing, DownLimit limit) {
-        ChunkOrder order = ChunkOrder.inFileOrder(layout.chunkCount());
-        return new Selection(layout, new ChunkBoard(layout, missing, true, order), limit);
+        return new Selection(layout, new ChunkBoard(layout, missing, order), limit);
     }
 
     /** Limits from now on what is requested from other sites. */
@@ -75,11 +69,6 @@ public final class Selection {
     /** Keeps {@link #site} current. {@link #next} does so too. */
     public void reviewSite(long nowNanos) {
         if (site != null) site.review(pace.isHeldBack(), nowNanos);
-    }
-
-    /** Moves the end of what is asked for in order. */
-    public void lookAheadTo(int endChunk) {
-        board.lookAheadTo(endChunk);
     }
 
     /**
@@ -156,7 +145,7 @@ public final class Selection {
     /** What the peer, who holds more, wants to be asked for alone, besides what it suggested before. */
     public void suggested(PeerName name, List<ChunkIndex> chunks, long nowNanos) {
         PeerQueue peer = peers.get(name);
-        if (peer == null || board.isInOrder) return;
+        if (peer == null) return;
         if (site != null && !peer.isLed()) site.invalidate();
         List<ChunkIndex> missing = chunks.stream().filter(board::isMissing).toList();
         peer.suggested(missing.stream().map(board::rankOf).toList(), nowNanos);
@@ -283,9 +272,16 @@ public final class Selection {
         return board.isDone();
     }
 
-    /** Whether nothing is missing of what may be asked for in order now. */
-    public boolean isDoneAhead() {
-        return board.isDoneAhead();
+    /** A peer that could be asked for missing blocks, if nothing is requested, held back or being verified. */
+    public Optional<PeerName> unusedSource(long nowNanos) {
+        if (pace.isHeldBack() || peers.values().stream().anyMatch(peer -> !peer.asks.isEmpty()))
+            return Optional.empty();
+        return peers.values().stream()
+                .filter(peer ->
+                        !peer.isLed() && peer.allowed == null && peer.roomBlocks(nowNanos) > 0 && board.isUseful(peer))
+                .map(peer -> peer.name)
+                .findFirst()
+                .filter(_ -> board.wholeChunks().isEmpty());
     }
 
     /** Whether anything is asked from somebody who is not known to have stalled. */

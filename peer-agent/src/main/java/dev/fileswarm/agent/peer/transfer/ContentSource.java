@@ -4,6 +4,7 @@ import dev.fileswarm.agent.peer.delta.BaseContent;
 import dev.fileswarm.agent.peer.selection.FetchOrder;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -28,6 +29,19 @@ public interface ContentSource {
      * @throws IOException if the disk fails
      */
     void read(BlockRun run, ByteBuffer into) throws IOException;
+
+    /** As {@link #read}, from the offset of a block. */
+    default void readBlocksAt(ByteBuffer into, long offset) throws IOException {
+        ChunkLayout layout = content().layout();
+        ChunkIndex chunk = layout.chunkAt(offset);
+        int first = (int) ((offset - layout.chunkOffset(chunk)) / ChunkLayout.BLOCK_BYTES);
+        read(new BlockRun(chunk, first, Math.ceilDiv(into.remaining(), ChunkLayout.BLOCK_BYTES)), into);
+    }
+
+    /** Reads any range for this machine's own use, also outside the held chunks. Returns false unless unchanged files have all of it. */
+    default boolean readFiles(ByteBuffer into, long offset) throws IOException {
+        return false;
+    }
 
     /** Whether the bytes come from a store on the network, which is best read in order, and only if no disk has them. */
     default boolean isRemote() {

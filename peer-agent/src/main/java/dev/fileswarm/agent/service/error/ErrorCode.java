@@ -137,7 +137,7 @@ public enum ErrorCode {
     DOWNLOAD_NOT_FOUND(Kind.NOT_FOUND, "No such download"),
     DOWNLOAD_RUNNING(Kind.FAILED, "The download is still running, or another download has this target"),
     DOWNLOAD_FINISHED(Kind.FAILED, "The download has already finished"),
-    CONTENT_BEING_FETCHED(Kind.FAILED, "Another `get -o -` is streaming the same content"),
+    CONTENT_BEING_FETCHED(Kind.FAILED, "Another `get -o -` is streaming the same content, in an agent before 0.8.0"),
     CANCELLED(Kind.FAILED, "The download was cancelled"),
     OUTPUT_CLOSED(Kind.FAILED, "The output cannot be written, or its reader went away"),
     STOPPED(Kind.INTERRUPTED, "The download was not continued at the question of `--confirm-at`"),

@@ -17,7 +17,7 @@ public record Hold(ContentSource source, Reason reason, Scope scope) {
         METADATA,
         /** An unfinished download. */
         DOWNLOAD,
-        /** Chunks in the gateway's cache. */
+        /** Chunks in the cache of the gateway or of a stream. */
         CACHE,
         /** Objects in the bucket of an archive. */
         BUCKET

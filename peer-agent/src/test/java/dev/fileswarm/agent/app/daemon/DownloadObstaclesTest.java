@@ -296,7 +296,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
     }
 
     @Test
-    void a_second_stream_of_a_content_is_refused_because_one_reader_may_wait_for_both() throws Exception {
+    void streams_without_a_source_give_up_or_are_cancelled_each_by_itself() throws Exception {
         CountDownLatch runs = new CountDownLatch(1);
         FetchHandle<FetchReport> first = FetchHandle.start(
                 "first",
@@ -304,9 +304,12 @@ class DownloadObstaclesTest extends ProviderAndAgent {
                 events -> agent.stream(wanted, OutputStream.nullOutputStream(), events));
         runs.await();
 
-        assertThatThrownBy(() -> agent.stream(wanted, OutputStream.nullOutputStream(), NOBODY))
+        assertThatThrownBy(() -> agent.stream(
+                        new FetchRequest.File(wanted.content(), wanted.destination(), FetchOptions.givingUpAfter(0)),
+                        OutputStream.nullOutputStream(),
+                        NOBODY))
                 .isInstanceOfSatisfying(
-                        AgentException.class, e -> assertThat(e.code()).isEqualTo("content-being-fetched"));
+                        AgentException.class, e -> assertThat(e.code()).isEqualTo("no-source"));
         first.cancel();
         assertThatThrownBy(first::await).isInstanceOf(InterruptedException.class);
         assertThat(agent.status().downloads()).isZero();

@@ -34,6 +34,9 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** An agent in this process, on loopback, with all of its notices and lines. */
 final class TestAgent implements AutoCloseable {
+    /** Small, so that small files exceed it. */
+    static final long STREAM_CACHE_BYTES = 4 << 20;
+
     private static final CallPolicy QUICK =
             new CallPolicy(3, Duration.ofMillis(20), Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(10));
     private static final Duration LONGEST = Duration.ofSeconds(20);
@@ -70,6 +73,7 @@ final class TestAgent implements AutoCloseable {
                 new BucketSettings(
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),
+                STREAM_CACHE_BYTES,
                 "test");
         this.agent = Agent.start(settings, tracker, new NoKeeper(), new AgentLog(line -> onLine.accept(line.text())));
         agent.awaitOnline(LONGEST);

@@ -3,9 +3,7 @@ package dev.fileswarm.agent.content.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.protocol.content.ChunkIndex;
-import dev.fileswarm.protocol.content.ChunkLayout;
-import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.agent.base.model.ByteSpan;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -38,7 +36,7 @@ class TarOutputTest {
     }
 
     @Test
-    void a_part_is_written_from_its_chunks_alone() throws Exception {
+    void a_part_is_written_from_its_ranges_alone() throws Exception {
         byte[] large = TestTree.randomBytes(1, 1_500_000);
         TestTree part = new TestTree().folder("b").file("b/1.keep", "one").file("d.keep", large);
         TestTree whole = new TestTree()
@@ -71,13 +69,11 @@ class TarOutputTest {
     void too_few_or_too_many_bytes_are_errors() throws Exception {
         try (TreeIndex index = new TestTree().file("a", "xy").open(folder)) {
             OutputStream nowhere = OutputStream.nullOutputStream();
-            TarOutput tar = new TarOutput(index, PathFilter.ALL, ChunkSet.all(1), "top", nowhere);
+            TarOutput tar = new TarOutput(index, PathFilter.ALL, "top", nowhere);
             tar.write('x');
             assertThatThrownBy(tar::finish).isInstanceOf(EOFException.class).hasMessageContaining("\"a\"");
             tar.write('y');
             assertThatThrownBy(() -> tar.write('z')).hasMessageContaining("more bytes");
-            assertThatThrownBy(() -> new TarOutput(index, PathFilter.ALL, ChunkSet.none(1), "top", nowhere))
-                    .hasMessageContaining("also need 1 of 1 chunks");
         }
     }
 
@@ -96,13 +92,12 @@ class TarOutputTest {
         return TestTree.describe(folder.resolve("top"));
     }
 
-    /** Writes the needed chunks in pieces that ignore their borders. */
+    /** Writes the selected ranges in pieces that ignore their borders. */
     private byte[] archive(TestTree tree, PathFilter filter) throws IOException {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         try (TreeIndex index = tree.open(folder.resolve("metadata"))) {
-            ChunkSet chunks = filter.chunksOf(index);
-            byte[] bytes = bytesOf(chunks, index.body().layout(), tree.bodyBytes());
-            TarOutput tar = new TarOutput(index, filter, chunks, "top", archive);
+            byte[] bytes = bytesOf(filter.spansOf(index), tree.bodyBytes());
+            TarOutput tar = new TarOutput(index, filter, "top", archive);
             SplittableRandom random = new SplittableRandom(1);
             for (int done = 0; done < bytes.length; ) {
                 int count = Math.min(bytes.length - done, 1 + random.nextInt(400_000));
@@ -114,11 +109,9 @@ class TarOutputTest {
         return archive.toByteArray();
     }
 
-    private static byte[] bytesOf(ChunkSet chunks, ChunkLayout layout, byte[] body) {
+    private static byte[] bytesOf(List<ByteSpan> spans, byte[] body) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        chunks.indexes()
-                .mapToObj(ChunkIndex::new)
-                .forEach(chunk -> bytes.write(body, (int) layout.chunkOffset(chunk), (int) layout.chunkLength(chunk)));
+        spans.forEach(span -> bytes.write(body, (int) span.start(), (int) span.lengthBytes()));
         return bytes.toByteArray();
     }
 }

@@ -78,11 +78,9 @@ class SelectionPropertyTest {
             this.layout = layout(random);
             this.missing = ChunkSet.all(layout.chunkCount());
             this.isInOrder = random.nextInt(3) == 0;
-            this.selection = isInOrder
-                    ? Selection.inOrder(layout, missing, DownLimit.NONE)
-                    : Selection.rarestFirst(layout, missing, DownLimit.NONE, seed);
-            this.horizon = isInOrder ? 2 : layout.chunkCount();
-            selection.lookAheadTo(horizon);
+            this.selection = Selection.rarestFirst(layout, missing, DownLimit.NONE, seed);
+            this.horizon = layout.chunkCount();
+            advance();
         }
 
         void run() {
@@ -227,7 +225,8 @@ class SelectionPropertyTest {
         private void advance() {
             if (!isInOrder) return;
             horizon = missing.indexes().findFirst().orElse(0) + 2;
-            selection.lookAheadTo(horizon);
+            selection.demand(new Demand(
+                    missing.stream().filter(chunk -> chunk.value() < horizon).toList(), List.of()));
         }
 
         private void join(ChunkSet holds) {

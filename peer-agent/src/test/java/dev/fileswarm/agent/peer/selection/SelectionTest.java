@@ -420,16 +420,16 @@ class SelectionTest {
 
     @Test
     void in_order_the_front_is_asked_for_and_nothing_beyond_the_look_ahead() {
-        Selection selection = Selection.inOrder(small, allBut(small), DownLimit.NONE);
-        selection.lookAheadTo(3);
+        Selection selection = Selection.rarestFirst(small, ChunkSet.none(small.chunkCount()), DownLimit.NONE, 1);
         join(selection, ANN, allBut(small));
+        selection.demand(new Demand(List.of(), allBut(small).stream().limit(3).toList()));
         assertThat(chunksAskedFrom(ANN, selection.next(0))).containsExactly(0, 1, 2);
-        assertThat(selection.isDoneAhead()).isFalse();
+        assertThat(selection.isDone()).isFalse();
 
-        selection.lookAheadTo(4);
+        selection.demand(new Demand(List.of(), allBut(small).stream().limit(4).toList()));
         assertThat(chunksAskedFrom(ANN, selection.next(1))).containsExactly(3);
         IntStream.range(0, 4).forEach(chunk -> selection.verified(new ChunkIndex(chunk)));
-        assertThat(selection.isDoneAhead()).isTrue();
+        assertThat(selection.isDone()).isTrue();
     }
 
     @Test

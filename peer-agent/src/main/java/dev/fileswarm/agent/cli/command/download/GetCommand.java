@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -273,6 +274,11 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                                 : Advice.of("not seeding; add --seed to serve it to other machines"));
     }
 
+    private void notePaused(String name) {
+        output().warn(Advice.of("the download of " + name + " is paused; to continue it, run: ")
+                .command("resume " + ShellWord.of(name)));
+    }
+
     private GetQueue.Transfer prepared(Destination destination) {
         List<String> reuse = options.reusePaths(surroundings());
         if (dryRun) return (agent, request, listener) -> DryRun.of(agent, request.withReuse(reuse), listener);
@@ -283,9 +289,13 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
             if (program.isInAgent()) program.checkpoint(JsonMapper.shared().writeValueAsString(request));
             // After an agent's exit, the download that the next call joins is this command's own.
             boolean isResumed = !started.add(request.target()) || begun != null;
+            AtomicBoolean wasPaused = new AtomicBoolean();
             AgentEvent joining = AgentEvent.Note.ofJoining(request.fileName());
             return transfer.run(agent, destination.prepare(request.withReuse(reuse)), event -> {
                 if (!isResumed || !event.equals(joining)) listener.on(event);
+                if (!(event instanceof AgentEvent.Progress progress)) return;
+                boolean isPaused = DownloadStatus.PAUSED.equals(progress.waitingFor());
+                if (!wasPaused.getAndSet(isPaused) && isPaused) notePaused(request.fileName());
             });
         };
     }

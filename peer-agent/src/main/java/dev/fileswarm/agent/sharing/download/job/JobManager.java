@@ -129,7 +129,7 @@ public final class JobManager implements DownloadsService, AutoCloseable {
     }
 
     /**
-     * Starts a download that lasts as long as its handle. It joins a job that does the same, and queues behind any other download
+     * Starts a download that lasts as long as its handle. It joins a job that does the same, and may queue behind another download
      * of its content.
      */
     public FetchHandle<FetchReport> start(FetchRequest request, AgentListener listener) {

@@ -144,6 +144,11 @@ final class JobWorker implements JobControl {
     }
 
     @Override
+    public boolean isPaused() {
+        return job.state() == JobState.SUSPENDED;
+    }
+
+    @Override
     public void requireWanted() {
         JobState state = job.state();
         if (state == JobState.CANCELLING || state == JobState.STOPPING) throw new CancellationException("cancelled");

@@ -41,6 +41,12 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     private volatile long importedBytes;
     private long relayedImportedBytes;
 
+    /** What the relaying thread does between two events. */
+    interface SideWork {
+        /** Takes a short step, and returns whether there may be more to do. */
+        boolean step() throws InterruptedException;
+    }
+
     FetchReporter(PartFile part, Library library, BlameList blames, AgentListener listener) {
         this.part = part;
         this.library = library;
@@ -49,9 +55,9 @@ public final class FetchReporter implements DownloadListener, AutoCloseable {
     }
 
     /** Tells the caller and the tracker what there is, on the calling thread, until the download has ended. */
-    DownloadSummary relayUntilEnd(RunningDownload download) throws InterruptedException {
+    DownloadSummary relayUntilEnd(RunningDownload download, SideWork work) throws InterruptedException {
         while (!hasEnded) {
-            AgentEvent event = events.poll(ANNOUNCE_MILLIS, TimeUnit.MILLISECONDS);
+            AgentEvent event = events.poll(work.step() ? 0 : ANNOUNCE_MILLIS, TimeUnit.MILLISECONDS);
             if (event != null) relay(event);
             relayImports();
             announce();

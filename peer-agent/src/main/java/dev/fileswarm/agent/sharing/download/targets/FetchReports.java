@@ -16,8 +16,10 @@ import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -29,26 +31,45 @@ final class FetchReports {
     static FetchReport of(PartFile part, DownloadSummary summary, long foundBytes) throws StoreException {
         ChunkSet held = part.held();
         Path file = summary.end() instanceof DownloadEnd.Finished finished ? finished.file() : part.partPath();
-        long nanos = Math.max(1, summary.duration().toNanos());
+        return of(
+                part.content(),
+                file,
+                held,
+                lastByte(part, held),
+                part.receivedBytes() - foundBytes,
+                summary,
+                summary.duration());
+    }
+
+    /** @param gainedBytes what was fetched or reused */
+    static FetchReport of(
+            ContentId content,
+            Path file,
+            ChunkSet held,
+            Integer lastByte,
+            long gainedBytes,
+            DownloadSummary summary,
+            Duration duration) {
+        long nanos = Math.max(1, duration.toNanos());
         List<PeerShare> peers = summary.peers().stream()
                 .filter(peer -> peer.bytes() > 0)
                 .sorted(Comparator.comparing(peer -> peer.peer()))
                 .map(peer -> new PeerShare(peer.peer().value(), peer.bytes(), (long) (peer.bytes() * 1e9 / nanos)))
                 .toList();
         return new FetchReport(
-                part.content().toString(),
+                content.toString(),
                 file.toString(),
                 held.isComplete(),
                 held.size(),
                 held.chunkCount(),
-                part.content().sizeBytes(),
+                content.sizeBytes(),
                 summary.receivedBytes(),
                 summary.duplicateBytes(),
                 nanos / 1e9,
-                lastByte(part, held),
+                lastByte,
                 peers,
                 Transports.of(summary.carried()),
-                Math.max(0, part.receivedBytes() - foundBytes - summary.receivedBytes()),
+                Math.max(0, gainedBytes - summary.receivedBytes()),
                 summary.wireBytes(),
                 null);
     }
@@ -63,7 +84,6 @@ final class FetchReports {
             case INTEGRITY -> ErrorCode.INTEGRITY;
             case SOURCE_REFUSED -> ErrorCode.SOURCE_REFUSED;
             case NO_SOURCE -> ErrorCode.NO_SOURCE;
-            case OUTPUT_CLOSED -> ErrorCode.OUTPUT_CLOSED;
             case INTERNAL -> ErrorCode.INTERNAL;
         };
         Advice advice = switch (failed.reason()) {

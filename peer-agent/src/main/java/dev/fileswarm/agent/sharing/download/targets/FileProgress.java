@@ -10,6 +10,7 @@ import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -57,9 +58,14 @@ final class FileProgress {
 
     /** Wraps a listener so that the progress events of the body also count files. */
     AgentListener addTo(AgentListener listener, PartFile body) {
+        return addTo(listener, () -> countComplete(body.held()));
+    }
+
+    AgentListener addTo(AgentListener listener, LongSupplier complete) {
         return event -> listener.on(
                 event instanceof AgentEvent.Progress progress
-                        ? progress.withFiles(countComplete(body.held()), total)
+                        ? progress.withFiles(
+                                progress.bytes() == progress.totalBytes() ? total : complete.getAsLong(), total)
                         : event);
     }
 }

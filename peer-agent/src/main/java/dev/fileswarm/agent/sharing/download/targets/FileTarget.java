@@ -16,7 +16,9 @@ import dev.fileswarm.agent.swarm.download.engine.DownloadEnd;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
+import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -53,7 +55,9 @@ final class FileTarget implements JobTarget {
     public JobResult download(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         heldTrees.requireNoPrivateBase(request);
-        try (ContentQueue.Turn _ = transfers.reserve(request, job, listener)) {
+        ChunkLayout layout = request.contentId().layout();
+        try (Library.Registration _ =
+                transfers.reserve(request, layout.lengthOf(Plans.wanted(request)), layout.sizeBytes(), job, listener)) {
             FreeTarget.require(request);
             Optional<JobResult> adopted = adoptInsteadOfReplacing(job, listener);
             return adopted.isPresent() ? adopted.get() : transfer(job, listener);

@@ -17,6 +17,11 @@ public interface JobControl {
         return true;
     }
 
+    /** Whether the user has paused the job, so that other downloads must not wait for it. */
+    default boolean isPaused() {
+        return false;
+    }
+
     /** Throws a {@link java.util.concurrent.CancellationException} if the job was cancelled or the agent is shutting down */
     default void requireWanted() {}
 

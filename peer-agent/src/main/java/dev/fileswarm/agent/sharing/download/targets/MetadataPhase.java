@@ -17,6 +17,11 @@ final class MetadataPhase {
     static JobControl of(JobControl job) {
         return new JobControl() {
             @Override
+            public boolean isPaused() {
+                return job.isPaused();
+            }
+
+            @Override
             public void requireWanted() {
                 job.requireWanted();
             }

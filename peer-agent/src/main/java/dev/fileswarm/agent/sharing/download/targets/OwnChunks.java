@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.content.store.PartFile;
@@ -8,16 +11,14 @@ import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
-import dev.fileswarm.protocol.content.BlockRun;
-import dev.fileswarm.protocol.content.ChunkIndex;
-import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,34 +28,68 @@ import org.slf4j.LoggerFactory;
 record OwnChunks(Library library) {
     private static final Logger log = LoggerFactory.getLogger(OwnChunks.class);
 
-    /** Leaves what cannot be read, or has changed, to be fetched from peers. */
-    void copy(ChunkSet wanted, PartFile part, AgentListener listener) throws IOException, InterruptedException {
-        ContentSource own = library.find(part.content(), part.scope()).orElse(null);
-        if (own == null) return;
-        ChunkSet chunks = own.held().filter(wanted::contains);
-        chunks.removeAll(part.held());
-        if (chunks.isEmpty() || !provideManifest(part)) return;
-        part.requireRoom(wanted);
+    /** A running download reports its progress between two steps of this size. */
+    private static final long STEP_BYTES = 64 << 20;
+
+    /**
+     * Copies chunks to a part file that has its manifest, and removes them from {@code untried}. Leaves what cannot be read, or has
+     * changed, to be fetched from peers.
+     */
+    void copy(ChunkSet untried, PartFile part, AgentListener listener) throws IOException, InterruptedException {
+        ChunkSet chunks = available(untried, part);
+        if (chunks.isEmpty()) return;
+        part.requireRoom(untried);
+        untried.removeAll(chunks);
         listener.on(new AgentEvent.Note("copying from a local file with the same content"));
         String name = part.finalPath().getFileName().toString();
-        LocalFill.run(
-                (into, offset) -> read(own, into, offset),
-                part,
-                chunks,
-                new HashingEvents(name, listener).as(StepProgress.COPYING));
-        if (chunks.stream().anyMatch(part::isCorrupt)) own.doubted();
+        fill(chunks, part, new HashingEvents(name, listener).as(StepProgress.COPYING));
     }
 
-    private static void read(ContentSource own, ByteBuffer into, long offset) throws IOException {
-        ChunkLayout layout = own.content().layout();
-        ChunkIndex chunk = layout.chunkAt(offset);
-        int first = (int) ((offset - layout.chunkOffset(chunk)) / ChunkLayout.BLOCK_BYTES);
-        own.read(new BlockRun(chunk, first, Math.ceilDiv(into.remaining(), ChunkLayout.BLOCK_BYTES)), into);
+    /** Gives a running download some of the chunks that others have fetched since its start. Returns whether there were any. */
+    boolean catchUp(ChunkSet untried, PartFile part, RunningDownload engine) throws InterruptedException {
+        ChunkSet available = available(untried, part);
+        if (available.isEmpty()) return false;
+        if (part.manifest().isEmpty()) {
+            findManifest(part).ifPresent(engine::foundManifest);
+            return false;
+        }
+        ChunkSet chunks = ChunkSet.none(untried.chunkCount());
+        available.stream()
+                .limit(Math.ceilDiv(STEP_BYTES, part.content().layout().maxChunkLength()))
+                .forEach(chunks::add);
+        untried.removeAll(chunks);
+        try {
+            fill(chunks, part, HashProgress.NONE);
+        } catch (IOException e) {
+            log.info("cannot copy chunks of {} from another download: {}", part.content(), e.getMessage());
+        }
+        engine.filled(chunks);
+        return true;
+    }
+
+    private ChunkSet available(ChunkSet untried, PartFile part) {
+        ChunkSet held =
+                library.held(new ScopedContent(part.content(), part.scope())).copy();
+        held.removeAll(part.held());
+        return held.filter(untried::contains);
+    }
+
+    private void fill(ChunkSet chunks, PartFile part, HashProgress progress) throws IOException, InterruptedException {
+        ContentSource own = library.find(part.content(), part.scope()).orElse(null);
+        if (own == null) return;
+        LocalFill.run(own::readBlocksAt, part, chunks, progress);
+        if (chunks.stream().anyMatch(part::isCorrupt)) own.doubted();
     }
 
     /** Returns whether the part file has its manifest, or could get it from the library. */
     boolean provideManifest(PartFile part) throws StoreException {
         if (part.manifest().isPresent()) return true;
+        Optional<Manifest> found = findManifest(part);
+        if (found.isPresent()) part.manifest(found.get());
+        return found.isPresent();
+    }
+
+    private Optional<Manifest> findManifest(PartFile part) {
         // A part of a tree has the manifest even if it fills no chunk.
         ContentSource own = library.find(part.content(), part.scope())
                 .filter(source -> !source.held().isEmpty())
@@ -63,16 +98,13 @@ record OwnChunks(Library library) {
                         .map(Hold::source)
                         .findFirst())
                 .orElse(null);
-        if (own == null) return false;
+        if (own == null) return Optional.empty();
         try {
             byte[] hashes = own.chunkHashes(0, part.content().layout().chunkCount());
-            part.manifest(Manifests.prove(part.content(), hashes));
-            return true;
-        } catch (StoreException e) {
-            throw e;
+            return hashes == null ? Optional.empty() : Optional.of(Manifests.prove(part.content(), hashes));
         } catch (IOException | UnprovenException e) {
-            log.info("cannot copy {} from a local file: {}", part.content(), e.getMessage());
-            return false;
+            log.debug("cannot copy {} from a local file: {}", part.content(), e.getMessage());
+            return Optional.empty();
         }
     }
 }

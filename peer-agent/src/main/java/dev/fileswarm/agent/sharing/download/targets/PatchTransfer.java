@@ -82,10 +82,9 @@ final class PatchTransfer implements AutoCloseable {
                 download.options().from(),
                 SOURCE_TIMEOUT_SECONDS,
                 download.options().transport());
-        ContentQueue.Purpose purpose = new ContentQueue.Purpose.Saving(
-                "the patch of " + download.tree().reference());
+        String description = "the patch of " + download.tree().reference();
         try {
-            SideFetch patch = new SideFetch(transfers, content, purpose, options, job, _ -> {});
+            SideFetch patch = new SideFetch(transfers, content, description, options, job, _ -> {});
             fetch = patch;
             Path file = indexes.fileOfPatch(download.scoped(content));
             requireRoom(Objects.requireNonNull(file.getParent()), content, body, missingBytes);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The download of a content that is no job's target: an index, a cut list, a patch, a stream, or a gateway's chunks. Closing it discards
+ * The download of a content that is no job's target: an index, a cut list or a patch. Closing it discards
  * the partial file, and frees the content for other downloads. Not thread-safe.
  */
 @NullMarked
@@ -33,28 +33,25 @@ final class SideFetch implements AutoCloseable {
     private @Nullable PartFile part;
     private Library.Registration served = () -> {};
 
-    /** Waits until no other download has the content. */
+    /** Waits until no other running download has the content. */
     SideFetch(
             Transfers transfers,
             ContentId content,
-            ContentQueue.Purpose purpose,
+            String description,
             FetchOptions options,
             JobControl job,
             AgentListener listener)
             throws AgentException, InterruptedException {
         this.transfers = transfers;
         this.job = MetadataPhase.of(job);
-        this.turn = transfers.reserve(content, purpose, options, this.job, listener);
+        this.turn = transfers.reserve(content, description, options, this.job, listener);
     }
 
-    /** Opens the partial file beside {@code file}. */
+    /** Opens the partial file beside {@code file}. A paused download of the content may have one there too. */
     PartFile open(Path file, ScopedContent content) throws StoreException {
         Path folder = Objects.requireNonNull(file.getParent());
-        return take(PartFile.open(folder, file.getFileName().toString(), content, HashProgress.NONE, Umask.NONE));
-    }
-
-    /** Takes over a partial file that the caller has opened. */
-    PartFile take(PartFile opened) {
+        String name = file.getFileName() + (turn.number() == 0 ? "" : "." + turn.number());
+        PartFile opened = PartFile.open(folder, name, content, HashProgress.NONE, Umask.NONE);
         part = opened;
         return opened;
     }
@@ -74,11 +71,11 @@ final class SideFetch implements AutoCloseable {
     }
 
     /** Gives the complete file its name without a sync, which suits a cache whose readers verify it. */
-    void keep() throws StoreException {
+    void keep(Path file) throws StoreException {
         try {
-            Placement.replacing(part().partPath(), part().finalPath());
+            Placement.replacing(part().partPath(), file);
         } catch (IOException e) {
-            throw StoreException.of(e, "finish", part().finalPath());
+            throw StoreException.of(e, "finish", file);
         }
     }
 

@@ -48,37 +48,33 @@ public final class Transfers {
         this.line = line;
     }
 
-    /** Waits until no other download has the content, and reserves it until the turn is closed. */
+    /** Waits until no other running download has the content, and reserves it until the turn is closed. */
     ContentQueue.Turn reserve(
-            ContentId content,
-            ContentQueue.Purpose purpose,
-            FetchOptions options,
-            JobControl job,
-            AgentListener listener)
+            ContentId content, String description, FetchOptions options, JobControl job, AgentListener listener)
             throws AgentException, InterruptedException {
-        return queue.take(content, purpose, options.idleTimeoutSeconds(), job, listener);
+        return queue.take(content, description, options.idleTimeoutSeconds(), job, listener);
     }
 
-    /** Reserves the content of a request that saves it. */
-    ContentQueue.Turn reserve(FetchRequest request, JobControl job, AgentListener listener)
+    /** Reserves the content of a request that saves most of it. A smaller part would wait longer than it takes to fetch. */
+    Library.Registration reserve(
+            FetchRequest request, long wantedBytes, long totalBytes, JobControl job, AgentListener listener)
             throws AgentException, InterruptedException {
-        return reserve(
-                request.contentId(),
-                new ContentQueue.Purpose.Saving(request.target().toString()),
-                request.options(),
-                job,
-                listener);
+        if (wantedBytes <= totalBytes / 2) return () -> {};
+        return reserve(request.contentId(), request.target().toString(), request.options(), job, listener);
     }
 
     Library library() {
         return library;
     }
 
-    /** Fills the part file with the wanted chunks of a reserved content: first from local copies, then from peers. */
+    /** Fills the part file with the wanted chunks: first from local copies, then from peers. */
     DownloadSummary run(DownloadPlan plan, PartFile part, DownloadTarget target, JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         boolean isFromAnyPeer = plan.onlyFrom().isEmpty();
-        if (isFromAnyPeer) ownChunks.copy(plan.wanted(), part, job.cancellable(listener));
+        ChunkSet untried = isFromAnyPeer
+                ? plan.wanted().copy()
+                : ChunkSet.none(plan.wanted().chunkCount());
+        if (isFromAnyPeer && ownChunks.provideManifest(part)) ownChunks.copy(untried, part, job.cancellable(listener));
         part.requireRoom(plan.wanted());
         AgentListener observer = event -> {
             if (event instanceof AgentEvent.Progress progress && progress.bytes() > 0) job.dataArrived();
@@ -88,21 +84,21 @@ public final class Transfers {
             SourceFinder sources = isFromAnyPeer ? new BlamelessFinder(finder, blames, reporter::note) : finder;
             RunningDownload engine =
                     RunningDownload.start(plan.within(line), part, target, sources, dialer, reporter, Clock.system());
-            queue.started(engine);
             job.engineStarted(engine);
 
-            DownloadSummary summary = awaitEnd(engine, plan.content(), reporter);
+            DownloadSummary summary =
+                    awaitEnd(engine, reporter, () -> !job.isPaused() && ownChunks.catchUp(untried, part, engine));
             return switch (summary.end()) {
                 case DownloadEnd.Failed failed ->
                     throw FetchReports.failure(
-                            failed, !(target instanceof DownloadTarget.ToStream) && part.receivedBytes() > 0);
+                            failed, !(target instanceof DownloadTarget.OnDemand) && part.receivedBytes() > 0);
                 case DownloadEnd.Cancelled _ -> throw new InterruptedException("cancelled");
-                case DownloadEnd.Finished _, DownloadEnd.Streamed _, DownloadEnd.ChosenChunksFetched _ -> summary;
+                case DownloadEnd.Finished _, DownloadEnd.ChosenChunksFetched _ -> summary;
             };
         }
     }
 
-    /** Gets the manifest of a reserved content and no chunk, so that local data can be verified before peers are asked. */
+    /** Gets the manifest of a content and no chunk, so that local data can be verified before peers are asked. */
     void fetchManifest(FetchRequest request, PartFile part, JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         if (ownChunks.provideManifest(part)) return;
@@ -118,14 +114,15 @@ public final class Transfers {
     }
 
     /** If the caller is interrupted or its listener throws, this cancels the engine and waits until it has stopped writing. */
-    private DownloadSummary awaitEnd(RunningDownload engine, ContentId content, FetchReporter reporter)
+    private DownloadSummary awaitEnd(RunningDownload engine, FetchReporter reporter, FetchReporter.SideWork work)
             throws InterruptedException {
+        ContentId content = engine.content();
         Consumer<RemotePeer> onPeer = peer -> {
             if (blames.whyNot(peer.name(), content).isEmpty()) engine.met(peer);
         };
         meetings.begin(content, onPeer);
-        try {
-            return reporter.relayUntilEnd(engine);
+        try (Library.Registration _ = queue.observe(engine)) {
+            return reporter.relayUntilEnd(engine, work);
         } catch (InterruptedException | RuntimeException e) {
             engine.cancel();
             engine.await();

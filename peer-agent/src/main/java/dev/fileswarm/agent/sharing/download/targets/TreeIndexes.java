@@ -180,9 +180,8 @@ public final class TreeIndexes {
             throws AgentException, IOException, InterruptedException {
 
         AgentListener progress = MetadataPhase.of("index", download.body(), listener);
-        ContentQueue.Purpose purpose = new ContentQueue.Purpose.Saving(
-                "the index of " + download.tree().reference());
-        try (SideFetch fetch = new SideFetch(transfers, content, purpose, options, job, progress)) {
+        String description = "the index of " + download.tree().reference();
+        try (SideFetch fetch = new SideFetch(transfers, content, description, options, job, progress)) {
             if (Files.exists(file)) return 0; // the download ahead has fetched it
             fetch.open(file, download.scoped(content));
             fetch.serve();
@@ -190,7 +189,7 @@ public final class TreeIndexes {
             if (base.isPresent()) plan = plan.against(LocalBase.atSameOffsets(base.get(), content));
             long wireBytes =
                     fetch.run(plan, new DownloadTarget.InPlace(), progress).wireBytes();
-            fetch.keep();
+            fetch.keep(file);
             return wireBytes;
         }
     }

@@ -95,13 +95,18 @@ final class TreeTarget implements JobTarget {
         Optional<LeasedCopy> base = heldTrees.deltaBaseFor(request);
         try (IndexCache.Lease lease = indexes.open(
                         download, base.map(LeasedCopy::indexAsBase), job, listener, metadataWireBytes::addAndGet);
-                ContentQueue.Turn _ = transfers.reserve(request, job, listener);
                 TreeUpdate update = new TreeUpdate(
                         request,
                         download,
                         lease.index(),
                         heldTrees,
-                        hashing(job, listener).as(StepProgress.SEARCHING))) {
+                        hashing(job, listener).as(StepProgress.SEARCHING));
+                Library.Registration _ = transfers.reserve(
+                        request,
+                        update.download().filter().bytesOf(update.index()),
+                        lease.index().totalFileBytes(),
+                        job,
+                        listener)) {
             TreeIndex index = update.index();
             download.requireAcceptable(index);
             update.examineTarget();

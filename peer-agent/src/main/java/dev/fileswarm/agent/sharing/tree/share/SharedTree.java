@@ -197,6 +197,16 @@ final class SharedTree implements ContentSource {
         }
     }
 
+    @Override
+    public boolean readFiles(ByteBuffer into, long offset) throws IOException {
+        if (isDoubted || copy.missingSinceMillis() != 0) return false;
+        wasRead = true;
+        try (CopyHandle.Lease lease = handle.lease()) {
+            return !lease.copy().hasMappedFiles()
+                    && lease.copy().read(into, offset).isEmpty();
+        }
+    }
+
     /** Reads whole blocks from the files or the cache, and returns whether they are the tree's. */
     boolean readVerified(OpenCopy open, ByteBuffer blocks, long bodyOffset) throws IOException {
         open.read(blocks.slice(), bodyOffset);

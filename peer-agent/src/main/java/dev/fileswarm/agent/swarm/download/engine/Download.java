@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.UnprovenException;
 import dev.fileswarm.agent.content.store.Accepted;
 import dev.fileswarm.agent.peer.selection.Demand;
+import dev.fileswarm.agent.peer.selection.FetchOrder;
 import dev.fileswarm.agent.peer.selection.Selection;
 import dev.fileswarm.agent.peer.selection.SiteImports;
 import dev.fileswarm.agent.peer.selection.Step;
@@ -48,7 +49,7 @@ final class Download {
     private final PeerRoll peers;
     private final ChunkFaults faults;
     private final Account account;
-    private final ReadAhead readAhead;
+    private final StallGuard stallGuard;
     private final SiteSearch siteSearch;
     private final List<DownloadAction> actions = new ArrayList<>();
 
@@ -79,11 +80,9 @@ final class Download {
         this.nextRoomNanos = nowNanos;
         this.lastActiveNanos = nowNanos;
         this.waitingSinceNanos = nowNanos;
-        this.selection = switch (plan.order()) {
-            case RAREST_FIRST -> Selection.rarestFirst(layout, chunks.missing(), plan.limit(), plan.seed());
-            case FRONT_FIRST -> Selection.frontFirst(layout, chunks.missing(), plan.limit(), plan.seed());
-            case SEQUENTIAL -> Selection.inOrder(layout, chunks.missing(), plan.limit());
-        };
+        this.selection = plan.order() == FetchOrder.FRONT_FIRST
+                ? Selection.frontFirst(layout, chunks.missing(), plan.limit(), plan.seed())
+                : Selection.rarestFirst(layout, chunks.missing(), plan.limit(), plan.seed());
         this.sources = new Sources(plan.onlyFrom(), plan.seed(), nowNanos);
         this.manifestFetch = new ManifestFetch(plan.content(), manifest, () -> --lastHashAsk);
         this.badChunks = new BadChunks(() -> --lastHashAsk);
@@ -91,9 +90,8 @@ final class Download {
         this.peers = new PeerRoll(selection, sources, tally, manifestFetch, badChunks, actions);
         this.faults = new ChunkFaults(layout, selection, tally, badChunks, peers, actions, nowNanos);
         this.account = new Account(chunks, selection, tally, peers, sources, nowNanos);
-        this.readAhead = new ReadAhead(plan.isInOrder(), layout, selection);
+        this.stallGuard = new StallGuard(selection);
         this.siteSearch = new SiteSearch(plan, selection, sources, nowNanos);
-        readAhead.reached(0);
     }
 
     /** Blocks that an earlier run left of a chunk that is not held. */
@@ -146,7 +144,6 @@ final class Download {
             case DownloadEvent.ManifestKept kept -> onManifestKept(kept, nowNanos);
             case DownloadEvent.BlocksCompared compared -> onBlocksCompared(compared, nowNanos);
             case DownloadEvent.ChunkRead read -> onChunkRead(read, nowNanos);
-            case DownloadEvent.OutputReached reached -> readAhead.reached(reached.chunk());
             case DownloadEvent.Demanded demanded -> onDemand(demanded.demand(), nowNanos);
             case DownloadEvent.Ended ended -> end(ended.end());
             case DownloadEvent.Pause pause -> pause();
@@ -219,7 +216,8 @@ final class Download {
         } else {
             manifestFetch.next(nowNanos, actions);
         }
-        moveBetweenWaitingAndWorking(nowNanos);
+        Optional<DownloadEnd> stall = manifestFetch.isDone() ? stallGuard.check(nowNanos) : Optional.empty();
+        stall.ifPresentOrElse(this::end, () -> moveBetweenWaitingAndWorking(nowNanos));
     }
 
     private boolean isDone(long nowNanos) {
@@ -242,7 +240,9 @@ final class Download {
             if (manifestFetch.isWorking() || awaitsImports) target = DownloadState.FETCHING_MANIFEST;
         } else {
             boolean isFetching = selection.isExpectingBlocks() || selection.isHeldBack() || awaitsImports;
-            if (isFetching || !badChunks.isEmpty() || readAhead.waitsForReader()) lastActiveNanos = nowNanos;
+            boolean waitsForReaders = selection.isDone();
+            hasGained |= waitsForReaders;
+            if (isFetching || !badChunks.isEmpty() || waitsForReaders) lastActiveNanos = nowNanos;
             boolean isWorking = state == DownloadState.TRANSFERRING || lastActiveNanos == nowNanos;
             if (isWorking && nowNanos - lastActiveNanos < IDLE_NANOS) target = DownloadState.TRANSFERRING;
         }
@@ -270,7 +270,7 @@ final class Download {
     private void finish() {
         move(DownloadState.FINISHING);
         peers.dropAll(Follow.Wish.DONE);
-        if (chunks.isWholeContentHeld() || plan.isInOrder()) {
+        if (chunks.isWholeContentHeld()) {
             actions.add(new DownloadAction.Finish());
         } else {
             end(new DownloadEnd.ChosenChunksFetched());
@@ -278,11 +278,11 @@ final class Download {
     }
 
     private void end(DownloadEnd end) {
-        if (end instanceof DownloadEnd.Streamed && state != DownloadState.FINISHING) move(DownloadState.FINISHING);
+        if (end instanceof DownloadEnd.ChosenChunksFetched && state != DownloadState.FINISHING)
+            move(DownloadState.FINISHING);
         move(
                 switch (end) {
                     case DownloadEnd.Finished finished -> DownloadState.DONE;
-                    case DownloadEnd.Streamed streamed -> DownloadState.DONE;
                     case DownloadEnd.ChosenChunksFetched fetched -> DownloadState.DONE;
                     case DownloadEnd.Failed failed -> DownloadState.FAILED;
                     case DownloadEnd.Cancelled cancelled -> DownloadState.CANCELLED;
@@ -308,7 +308,7 @@ final class Download {
 
     /** A file that is getting its name right now is left to get it. */
     private void cancel() {
-        if (state == DownloadState.FINISHING && !plan.isInOrder()) return;
+        if (state == DownloadState.FINISHING) return;
         end(new DownloadEnd.Cancelled());
     }
 

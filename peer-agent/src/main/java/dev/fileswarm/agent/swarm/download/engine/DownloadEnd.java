@@ -8,9 +8,6 @@ public sealed interface DownloadEnd {
     /** Every chunk is there, and the file has its name. */
     record Finished(Path file) implements DownloadEnd {}
 
-    /** The bytes that were asked for went out in order. */
-    record Streamed() implements DownloadEnd {}
-
     /** The chosen chunks are there; the unfinished file is kept. */
     record ChosenChunksFetched() implements DownloadEnd {}
 

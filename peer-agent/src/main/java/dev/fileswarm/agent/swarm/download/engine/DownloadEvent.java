@@ -81,9 +81,6 @@ sealed interface DownloadEvent {
     record ChunkRead(ChunkIndex chunk, boolean isHeld, boolean isCorrupt, BitSet missingBlocks)
             implements DownloadEvent {}
 
-    /** The chunks before this one went out in order. */
-    record OutputReached(int chunk) implements DownloadEvent {}
-
     /** What the readers of an on-demand download need now. */
     record Demanded(Demand demand) implements DownloadEvent {}
 

@@ -67,15 +67,6 @@ public record DownloadPlan(
                 content, wanted, Optional.of(peer), order, patience, busyGrace, transport, limit, seed, base);
     }
 
-    public DownloadPlan inOrder() {
-        return new DownloadPlan(
-                content, wanted, onlyFrom, FetchOrder.SEQUENTIAL, patience, busyGrace, transport, limit, seed, base);
-    }
-
-    public boolean isInOrder() {
-        return order == FetchOrder.SEQUENTIAL;
-    }
-
     /** A patch is applied from its front, and saves so much that a busy holder is worth a wait. */
     public DownloadPlan forPatch() {
         return new DownloadPlan(

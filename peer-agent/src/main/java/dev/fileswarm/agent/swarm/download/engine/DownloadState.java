@@ -23,7 +23,7 @@ public enum DownloadState {
     FETCHING_MANIFEST,
     TRANSFERRING,
     PAUSED,
-    /** All is there; the file gets its name, or the last bytes are written out. */
+    /** All is there; the file gets its name. */
     FINISHING,
     DONE,
     FAILED,

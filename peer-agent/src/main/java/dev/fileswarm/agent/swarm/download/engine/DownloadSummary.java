@@ -23,6 +23,9 @@ public record DownloadSummary(
         List<PeerProgress> peers,
         Carried carried,
         long wireBytes) {
+    public static final DownloadSummary NOTHING = new DownloadSummary(
+            new DownloadEnd.ChosenChunksFetched(), 0, 0, Duration.ZERO, List.of(), Carried.NOTHING, 0);
+
     /** Adds the totals of an earlier run for the same content. */
     public DownloadSummary after(DownloadSummary earlier) {
         Map<PeerName, PeerProgress> byName = new LinkedHashMap<>();

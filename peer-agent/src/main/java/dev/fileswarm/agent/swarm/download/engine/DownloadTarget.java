@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
 import dev.fileswarm.agent.peer.selection.Demand;
-import java.io.OutputStream;
 import java.util.function.Supplier;
 
 /** Where what is fetched goes in the end. */
@@ -17,7 +16,4 @@ public sealed interface DownloadTarget {
      * download ends when it has wanted none for a while.
      */
     record OnDemand(Supplier<Demand> demand) implements DownloadTarget {}
-
-    /** Out in order, as it is verified; the part file is only where it waits. The stream is flushed, not closed. */
-    record ToStream(OutputStream out) implements DownloadTarget {}
 }

@@ -14,8 +14,6 @@ public enum FailureReason {
     SOURCE_REFUSED,
     /** Nobody who holds it was there for as long as the download was to wait. */
     NO_SOURCE,
-    /** Whoever reads the output went away. */
-    OUTPUT_CLOSED,
     /** A mistake in the program. */
     INTERNAL
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.download.engine;
 
+import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.base.time.FatalErrors;
 import dev.fileswarm.agent.content.hash.BlockHasher;
@@ -14,6 +15,7 @@ import dev.fileswarm.agent.swarm.diagnosis.Measurements;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
+import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import java.nio.ByteBuffer;
@@ -84,7 +86,7 @@ public final class RunningDownload {
     private final Download download;
     private final Map<PeerName, PeerLink> links = new HashMap<>();
     private final ImportMeter imports = new ImportMeter();
-    private OrderedOutput output;
+    private ChunkSet lastRead; // null while readers may want more
     private long nextProgressNanos;
     private Carried carried = Carried.NOTHING; // by links that are not followed any more
     private long ownerBusyNanos;
@@ -98,7 +100,7 @@ public final class RunningDownload {
             PeerDialer dialer,
             DownloadListener listener,
             Clock clock) {
-        this.plan = target instanceof DownloadTarget.ToStream ? plan.inOrder() : plan;
+        this.plan = plan;
         this.part = part;
         this.target = target;
         this.listener = listener;
@@ -132,7 +134,7 @@ public final class RunningDownload {
     /**
      * Starts a download.
      *
-     * @param part open, of the plan's content; nobody else writes to it
+     * @param part open, of the plan's content; other writers must call {@link #filled}
      */
     public static RunningDownload start(
             DownloadPlan plan,
@@ -187,6 +189,21 @@ public final class RunningDownload {
         if (queue.isEmpty()) post(() -> {});
     }
 
+    /** Ends an on-demand download whose readers are done, once it has counted the blocks of the chunks that they have read. */
+    public void finish(ChunkSet read) {
+        post(() -> lastRead = read);
+    }
+
+    /** The caller has got the proven manifest elsewhere. */
+    public void foundManifest(Manifest manifest) {
+        post(() -> errands.keepManifest(manifest));
+    }
+
+    /** The caller has written blocks of these chunks to the part file. */
+    public void filled(ChunkSet chunks) {
+        post(() -> chunks.stream().forEach(this::readChunk));
+    }
+
     public void pause() {
         post(new DownloadEvent.Pause());
     }
@@ -225,7 +242,6 @@ public final class RunningDownload {
         try {
             BlockHasher.expect(progress.wantedBytes() - progress.receivedBytes());
             findPartialChunks();
-            startOutput();
             errands.run("ticks", this::tick);
             end = loop();
         } catch (InterruptedException e) {
@@ -248,17 +264,6 @@ public final class RunningDownload {
         });
     }
 
-    private void startOutput() {
-        if (!(target instanceof DownloadTarget.ToStream stream)) return;
-        output = new OrderedOutput(
-                part,
-                plan.wanted(),
-                stream.out(),
-                chunk -> post(new DownloadEvent.OutputReached(chunk)),
-                end -> post(new DownloadEvent.Ended(end)));
-        errands.run("output", output);
-    }
-
     /** The work is in methods of its own: those get compiled, and one that is called once stays in the interpreter for long. */
     private DownloadEnd loop() throws InterruptedException {
         List<Runnable> batch = new ArrayList<>(BATCH_EVENTS);
@@ -279,6 +284,8 @@ public final class RunningDownload {
         for (PeerLink link : links.values()) {
             if (link.isWriting()) tell(new DownloadEvent.Writing(link.name()));
         }
+        if (lastRead != null && hasCounted(lastRead))
+            tell(new DownloadEvent.Ended(new DownloadEnd.ChosenChunksFetched()));
         for (DownloadAction action : download.act(clock.nanos())) {
             if (action instanceof DownloadAction.TellEnd told) return Optional.of(told.end());
             perform(action);
@@ -286,6 +293,11 @@ public final class RunningDownload {
         publishProgress();
         ownerBusyNanos += clock.nanos() - startNanos;
         return Optional.empty();
+    }
+
+    private boolean hasCounted(ChunkSet chunks) {
+        return !download.missing().intersects(chunks)
+                || (links.values().stream().noneMatch(PeerLink::isWriting) && queue.isEmpty());
     }
 
     /** Waits for events, a tick at most. */
@@ -372,10 +384,7 @@ public final class RunningDownload {
             case DownloadAction.CompareBlocks compare -> errands.compare(compare);
             case DownloadAction.ForgetBlocks forget -> forget(forget);
             case DownloadAction.ReadChunk read -> readChunk(read.chunk());
-            case DownloadAction.TellVerified told -> {
-                if (output != null) output.verified(told.chunk());
-                listening(() -> listener.verified(told.chunk()));
-            }
+            case DownloadAction.TellVerified told -> listening(() -> listener.verified(told.chunk()));
             case DownloadAction.TellBlamed told -> {
                 log.info("{} is blamed in the download of {}: {}", told.peer(), plan.content(), told.why());
                 listening(() -> listener.blamed(told.peer(), told.why()));

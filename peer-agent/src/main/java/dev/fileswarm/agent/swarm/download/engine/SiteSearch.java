@@ -31,7 +31,7 @@ final class SiteSearch {
 
     /** A download that follows a reader takes no share: its reader cannot wait for neighbors, and they cannot wait for its reader. */
     private static @Nullable String selectionId(DownloadPlan plan) {
-        if (plan.isInOrder() || plan.wanted().isEmpty()) return null;
+        if (plan.wanted().isEmpty()) return null;
         CRC32 checksum = new CRC32();
         checksum.update(plan.wanted().toMap());
         return Long.toHexString(checksum.getValue());

@@ -427,7 +427,7 @@ class DownloadSwarmTest {
         VirtualSwarm swarm = new VirtualSwarm(ChunkLayout.standard(256 * MIB), seed);
         swarm.holder("fast", 20 * MIB, 5);
         swarm.holder("slow", MIB / 10, 50);
-        SimulatedDownload download = swarm.download(swarm.plan().inOrder());
+        SimulatedDownload download = swarm.download(swarm.onDemand());
         download.readerBytesPerSecond = 4 * MIB;
         swarm.runFor(6_000);
         int read = (int) (4 * 6 / 0.25);
@@ -436,7 +436,7 @@ class DownloadSwarmTest {
 
         swarm.runToEnd(download, 200);
 
-        assertThat(download.end).isInstanceOf(DownloadEnd.Streamed.class);
+        assertThat(download.end).isInstanceOf(DownloadEnd.ChosenChunksFetched.class);
         swarm.printFigures("in order to a reader of 4 MiB/s", download, 4 * MIB);
         assertThat(download.endNanos / 1e9).isLessThan(1.1 * 256 / 4 + 2);
     }

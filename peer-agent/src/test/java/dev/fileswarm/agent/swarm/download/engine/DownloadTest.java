@@ -147,8 +147,8 @@ class DownloadTest {
         tell(came(ANN, 0, 8, blocks(0, 8), Accepted.INCOMPLETE));
 
         assertThat(done).contains(new DownloadAction.TellVerified(CHUNK), new DownloadAction.Finish());
-        tell(new DownloadEvent.Ended(new DownloadEnd.Streamed()));
-        DownloadSummary summary = download.summary(new DownloadEnd.Streamed(), nowNanos);
+        tell(new DownloadEvent.Ended(new DownloadEnd.ChosenChunksFetched()));
+        DownloadSummary summary = download.summary(new DownloadEnd.ChosenChunksFetched(), nowNanos);
         assertThat(summary.duplicateBytes()).isZero();
     }
 

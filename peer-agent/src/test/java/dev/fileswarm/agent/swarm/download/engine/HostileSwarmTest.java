@@ -39,14 +39,14 @@ class HostileSwarmTest {
         Set<PeerName> liars = new HashSet<>();
         List<ScriptedPeer> others = new ArrayList<>();
         for (int i = random.nextInt(8); i >= 0; i--) others.add(otherPeer(swarm, random, i, liars));
-        DownloadPlan plan = random.nextInt(4) == 0 ? swarm.plan().inOrder() : swarm.plan();
+        DownloadPlan plan = random.nextInt(4) == 0 ? swarm.onDemand() : swarm.plan();
         SimulatedDownload download = swarm.download(plan);
         download.readerBytesPerSecond = 50 * MIB;
         disturb(swarm, others, random);
 
         swarm.runToEnd(download, 2_000);
 
-        assertThat(download.end).isInstanceOfAny(DownloadEnd.Finished.class, DownloadEnd.Streamed.class);
+        assertThat(download.end).isInstanceOfAny(DownloadEnd.Finished.class, DownloadEnd.ChosenChunksFetched.class);
         assertThat(download.part.held().isComplete()).isTrue();
         assertThat(liars).as("seed %d", seed).containsAll(download.blamed.keySet());
         double aloneSeconds = (double) swarm.content.layout().sizeBytes() / honest.bytesPerSecond;

@@ -14,9 +14,7 @@ import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Scope;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -332,57 +329,6 @@ class RunningDownloadTest {
         DownloadSummary forced = fetch(content, new DownloadTarget.ToFile(true));
         assertThat(forced.receivedBytes()).isZero();
         content.assertWrittenTo(folder.resolve("got"));
-    }
-
-    @Test
-    void verified_bytes_go_out_in_order_while_the_rest_still_comes() throws Exception {
-        TestContent content = TestContent.standard(16 * MIB);
-        ServedContent served = new ServedContent(content).stopAfter(6 * MIB);
-        online("holder", served);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        CountDownLatch someOut = new CountDownLatch(4);
-        OutputStream counting = new OutputStream() {
-            @Override
-            public void write(int oneByte) {
-                throw new AssertionError("bytes are written many at a time");
-            }
-
-            @Override
-            public synchronized void write(byte[] bytes, int offset, int length) {
-                out.write(bytes, offset, length);
-                someOut.countDown();
-            }
-        };
-        PartFile part = part(content);
-        RunningDownload download =
-                start(DownloadPlan.whole(content.id(), 1), part, new DownloadTarget.ToStream(counting));
-        assertThat(someOut.await(20, TimeUnit.SECONDS)).isTrue();
-        byte[] early = out.toByteArray();
-        served.allowance.release(Integer.MAX_VALUE / 4);
-
-        assertThat(download.await().end()).isEqualTo(new DownloadEnd.Streamed());
-        assertThat(early).isEqualTo(Arrays.copyOf(content.bytes(), early.length));
-        assertThat(out.toByteArray()).isEqualTo(content.bytes());
-        part.discard();
-    }
-
-    @Test
-    void a_reader_that_goes_away_ends_the_download() throws Exception {
-        TestContent content = TestContent.standard(4 * MIB);
-        holder("holder", new ServedContent(content));
-        OutputStream broken = new OutputStream() {
-            @Override
-            public void write(int oneByte) throws IOException {
-                throw new IOException("Broken pipe");
-            }
-        };
-
-        DownloadSummary summary = fetch(content, new DownloadTarget.ToStream(broken));
-
-        assertThat(summary.end())
-                .isInstanceOfSatisfying(
-                        DownloadEnd.Failed.class,
-                        failed -> assertThat(failed.reason()).isEqualTo(FailureReason.OUTPUT_CLOSED));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.store.Accepted;
+import dev.fileswarm.agent.peer.selection.Demand;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Runs the real download and selection in a {@link VirtualSwarm}, and checks after every event what must always hold. */
 final class SimulatedDownload {
@@ -123,7 +125,23 @@ final class SimulatedDownload {
         time.after(TICK_NANOS, this::tick);
     }
 
+    private boolean isOnDemand() {
+        return plan.wanted().isEmpty() && readerBytesPerSecond > 0;
+    }
+
+    /** What is missing of the 64 MiB at the reader's position. */
+    private Demand demand() {
+        ChunkLayout layout = plan.content().layout();
+        List<ChunkIndex> missing = IntStream.range(outputChunk, layout.chunkCount())
+                .limit(Math.clamp((64 << 20) / layout.maxChunkLength(), 2, 256))
+                .mapToObj(ChunkIndex::new)
+                .filter(chunk -> !part.held().contains(chunk))
+                .toList();
+        return new Demand(missing, List.of());
+    }
+
     private void act() {
+        if (isOnDemand()) download.on(new DownloadEvent.Demanded(demand()), time.nowNanos());
         for (DownloadAction action : download.act(time.nowNanos())) perform(action);
         checkInvariants();
     }
@@ -203,16 +221,16 @@ final class SimulatedDownload {
     }
 
     private void finish() {
-        if (plan.isInOrder()) return; // ends when the reader has it all
+        if (isOnDemand()) return; // ends when the reader has it all
         time.after(
                 VirtualTime.MILLI, () -> tell(new DownloadEvent.Ended(new DownloadEnd.Finished(Path.of("made-up")))));
     }
 
     private void read() {
-        if (!plan.isInOrder() || isReading || end != null) return;
+        if (!isOnDemand() || isReading || end != null) return;
         int chunks = plan.content().layout().chunkCount();
         if (outputChunk == chunks) {
-            tell(new DownloadEvent.Ended(new DownloadEnd.Streamed()));
+            tell(new DownloadEvent.Ended(new DownloadEnd.ChosenChunksFetched()));
             return;
         }
         ChunkIndex next = new ChunkIndex(outputChunk);
@@ -222,7 +240,7 @@ final class SimulatedDownload {
         time.after(bytes * VirtualTime.SECOND / readerBytesPerSecond, () -> {
             isReading = false;
             outputChunk++;
-            tell(new DownloadEvent.OutputReached(outputChunk));
+            if (end == null) act();
             read();
         });
     }

@@ -55,6 +55,10 @@ final class VirtualSwarm {
         return download(plan());
     }
 
+    DownloadPlan onDemand() {
+        return plan().chunks(ChunkSet.none(content.layout().chunkCount()));
+    }
+
     DownloadPlan plan() {
         return DownloadPlan.whole(content.id(), seed + downloads.size());
     }

@@ -5,4 +5,4 @@
  * <p>Knows nothing of HTTP, names or trees.
  */
 @org.jspecify.annotations.NullMarked
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;

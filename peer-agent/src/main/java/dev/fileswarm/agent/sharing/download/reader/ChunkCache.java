@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Manifest;
@@ -242,10 +242,7 @@ final class ChunkCache {
     /** The slot is pinned, so its chunk is demanded again. */
     private synchronized void discardDamaged(Slot slot) {
         if (!slot.isStored) return;
-        log.warn(
-                "chunk {} of {} is damaged in the gateway's cache and is discarded",
-                slot.chunk,
-                slot.entry.files.content());
+        log.warn("chunk {} of {} is damaged in the cache and is discarded", slot.chunk, slot.entry.files.content());
         deleteFile(slot);
         slot.entry.missing.add(slot);
     }
@@ -302,7 +299,7 @@ final class ChunkCache {
         try {
             slot.entry.files.delete(slot.chunk);
         } catch (IOException e) {
-            log.warn("cannot delete a chunk in the gateway's cache: {}", e.toString());
+            log.warn("cannot delete a chunk in the cache: {}", e.toString());
         }
     }
 
@@ -319,7 +316,7 @@ final class ChunkCache {
         try {
             entry.files.delete();
         } catch (IOException e) {
-            log.warn("cannot delete a folder in the gateway's cache: {}", e.toString());
+            log.warn("cannot delete a folder in the cache: {}", e.toString());
         }
     }
 

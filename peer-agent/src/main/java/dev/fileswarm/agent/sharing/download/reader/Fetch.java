@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.hash.HashProgress;
@@ -12,21 +12,24 @@ import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
-import dev.fileswarm.agent.sharing.download.targets.OnDemandTransfers;
+import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
+import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The one download that fills the cache's demand for a content, however many readers there are. Thread-safe. */
-final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
+final class Fetch implements StagedChunks.Receiver {
     private static final Logger log = LoggerFactory.getLogger(Fetch.class);
 
     private final ScopedContent content;
@@ -34,7 +37,8 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
     private final Path scratchFolder;
     private final CompletableFuture<FetchHandle<Boolean>> handle = new CompletableFuture<>();
     private volatile long writtenNanos = System.nanoTime() - TimeUnit.DAYS.toNanos(1);
-    private volatile Runnable wake = () -> {};
+    private volatile @Nullable RunningDownload engine;
+    private volatile boolean isFinishing;
     private volatile @Nullable PartFile part;
 
     private volatile @Nullable AgentException failure;
@@ -46,36 +50,41 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
     }
 
     /** Starts the download, which runs {@code onEnd} as its last action. */
-    void start(OnDemandTransfers transfers, Runnable onEnd) {
-        handle.complete(FetchHandle.start(content.id().shortForm(), _ -> {}, listener -> {
+    void start(ContentReader.Swarm swarm, Consumer<DownloadSummary> onEnd) {
+        handle.complete(FetchHandle.start(content.id().shortForm(), swarm.listener(), listener -> {
+            DownloadSummary summary = DownloadSummary.NOTHING;
             try {
-                run(transfers, listener);
+                summary = run(swarm.downloader(), listener);
                 return true;
             } finally {
-                onEnd.run();
+                onEnd.accept(summary);
             }
         }));
     }
 
-    private void run(OnDemandTransfers transfers, AgentListener listener) {
+    private DownloadSummary run(Downloader downloader, AgentListener listener) {
         try {
-            transfers.run(content.id(), this, listener);
+            PartFile opened = openPart();
+            try (Closeable _ = opened::discard) {
+                return downloader.run(opened, () -> demand(opened), this::started, listener);
+            }
         } catch (AgentException e) {
             failure = e;
         } catch (IOException e) {
             failure = DiskProblems.of(
                     e instanceof StoreException known ? known : StoreException.of(e, "write", scratchFolder));
         } catch (InterruptedException e) {
-            log.debug("The gateway's download of {} was stopped", content);
+            log.debug("The on-demand download of {} was stopped", content);
         } catch (RuntimeException e) {
-            log.error("The gateway's download of {} failed", content, e);
+            log.error("The on-demand download of {} failed", content, e);
             failure = ErrorCode.INTERNAL.exception("internal error", "see the agent's log");
         }
+        return DownloadSummary.NOTHING;
     }
 
     /** Makes the download read the demand now instead of at its next tick. */
     void wake() {
-        wake.run();
+        Optional.ofNullable(engine).ifPresent(RunningDownload::wake);
     }
 
     /** Returns how long ago data last arrived. */
@@ -92,8 +101,7 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
         if (known != null) throw known;
     }
 
-    @Override
-    public PartFile openPart() throws IOException {
+    private PartFile openPart() throws IOException {
         PrivateFiles.createFolder(scratchFolder);
         PartFile opened = PartFile.open(
                 scratchFolder,
@@ -106,22 +114,23 @@ final class Fetch implements OnDemandTransfers.Client, StagedChunks.Receiver {
     }
 
     /** A chunk is stored before the part file holds it, so one that is held and not stored has been evicted. */
-    @Override
-    public Demand demand(PartFile opened) {
+    private Demand demand(PartFile opened) {
         ChunkSet evicted = opened.held();
         evicted.removeAll(cache.stored(content));
         opened.release(evicted);
         return cache.demand(content);
     }
 
-    @Override
-    public void started(Runnable wakeEngine) {
-        wake = wakeEngine;
+    private void started(RunningDownload running) {
+        engine = running;
+        if (isFinishing) running.finish(cache.stored(content));
     }
 
-    @Override
-    public void cancel() {
-        handle.join().cancel();
+    /** Ends the download as a success, and waits for that. */
+    void finish() throws AgentException, IOException, InterruptedException {
+        isFinishing = true;
+        Optional.ofNullable(engine).ifPresent(running -> running.finish(cache.stored(content)));
+        handle.join().await();
     }
 
     void cancelAndWait() {

@@ -1,10 +1,12 @@
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;
 
+import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.gateway.GatewayUsage;
-import dev.fileswarm.agent.sharing.download.targets.OnDemandTransfers;
+import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import java.io.IOException;
@@ -14,16 +16,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.LongAdder;
-import org.eclipse.jetty.io.ArrayByteBufferPool;
-import org.eclipse.jetty.io.ByteBufferPool;
-import org.eclipse.jetty.io.RetainableByteBuffer;
 
 /** Reads verified ranges of any content, and owns the cache and its downloads. Thread-safe. */
 public final class ContentReader implements AutoCloseable {
     private static final int BUFFER_BYTES = 256 << 10;
-    private static final long MAX_POOLED_BYTES = 16 << 20;
+    private static final int MAX_POOLED_BUFFERS = 64;
 
     /** An eviction sends every connected peer a whole chunk map, so evictions are announced in batches. */
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(2);
@@ -34,7 +36,10 @@ public final class ContentReader implements AutoCloseable {
      * @param firstByte before it has passed anything on
      * @param stall afterwards
      */
-    public record Timeouts(Duration firstByte, Duration stall) {}
+    public record Timeouts(Duration firstByte, Duration stall) {
+        public static final Timeouts NONE =
+                new Timeouts(Duration.ofNanos(Long.MAX_VALUE), Duration.ofNanos(Long.MAX_VALUE));
+    }
 
     /** Takes the bytes of a range in order. */
     @FunctionalInterface
@@ -49,16 +54,15 @@ public final class ContentReader implements AutoCloseable {
         void close();
     }
 
-    /** The parts of an agent that know what it holds and can download the rest. */
-    public record Swarm(Library library, OnDemandTransfers transfers) {}
+    /** The parts of an agent that know what it holds and can download the rest. The listener hears of the downloads. */
+    public record Swarm(Library library, LocalData.Use localUse, Downloader downloader, AgentListener listener) {}
 
     private final Swarm swarm;
     private final Timeouts timeouts;
     private final ChunkCache cache;
     private final Fetches fetches;
     private final IncomingFiles incoming;
-    private final ByteBufferPool buffers =
-            new ArrayByteBufferPool(0, BUFFER_BYTES, BUFFER_BYTES, -1, 0, MAX_POOLED_BYTES);
+    private final Queue<ByteBuffer> buffers = new ArrayBlockingQueue<>(MAX_POOLED_BUFFERS);
     private final Timers maintenance;
     private final RangeCopy.Counters counters = new RangeCopy.Counters(new LongAdder(), new LongAdder());
 
@@ -71,7 +75,7 @@ public final class ContentReader implements AutoCloseable {
         this.cache = ChunkCache.open(cacheFolder, cacheBytes, swarm.library());
         this.incoming = IncomingFiles.restore(incomingFolder, cache);
         this.fetches = new Fetches(cache, scratchFolder, swarm);
-        this.maintenance = Timers.start("gateway cache");
+        this.maintenance = Timers.start("chunk cache");
         maintenance.after(Duration.ZERO, this::maintain);
         maintenance.every(MAINTENANCE_INTERVAL, this::maintain);
     }
@@ -83,15 +87,26 @@ public final class ContentReader implements AutoCloseable {
      */
     public void copy(ScopedContent content, long offset, long lengthBytes, Sink sink)
             throws AgentException, IOException, InterruptedException {
-        if (lengthBytes == 0) return;
-        long end = offset + lengthBytes;
-        RetainableByteBuffer buffer = buffers.acquire(BUFFER_BYTES, /* direct= */ true);
-        try (ReadWindow window = new ReadWindow(cache, content, content.layout().chunkAt(end - 1))) {
-            new RangeCopy(content, swarm.library(), fetches, window, timeouts, counters)
-                    .copy(offset, end, buffer.getByteBuffer(), sink);
+        if (lengthBytes > 0) copy(content, List.of(new ByteSpan(offset, offset + lengthBytes)), sink);
+    }
+
+    /** The same for ascending ranges, with read-ahead from one into the next. */
+    public void copy(ScopedContent content, List<ByteSpan> spans, Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        if (spans.isEmpty()) return;
+        ByteBuffer buffer =
+                Objects.requireNonNullElseGet(buffers.poll(), () -> ByteBuffer.allocateDirect(BUFFER_BYTES));
+        try (ReadWindow window = new ReadWindow(cache, content, spans)) {
+            RangeCopy copy = new RangeCopy(content, swarm, fetches, window, timeouts, counters);
+            for (ByteSpan span : spans) copy.copy(span, buffer, sink);
         } finally {
-            buffer.release();
+            buffers.offer(buffer);
         }
+    }
+
+    /** Ends the running downloads, and returns what has been fetched since the last call. Readers that need more start new ones. */
+    public DownloadSummary finishDownloads() throws AgentException, IOException, InterruptedException {
+        return fetches.finish();
     }
 
     /** Whether this agent holds every chunk, in the cache or elsewhere. */

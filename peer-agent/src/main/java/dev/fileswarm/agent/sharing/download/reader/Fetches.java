@@ -1,9 +1,11 @@
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +23,9 @@ final class Fetches implements AutoCloseable {
     @GuardedBy("this")
     private boolean isClosed;
 
+    @GuardedBy("this")
+    private DownloadSummary fetched = DownloadSummary.NOTHING;
+
     Fetches(ChunkCache cache, Path scratchFolder, ContentReader.Swarm swarm) {
         this.cache = cache;
         this.scratchFolder = scratchFolder;
@@ -34,24 +39,37 @@ final class Fetches implements AutoCloseable {
         if (known != null) return known;
         Fetch fetch = new Fetch(content, cache, scratchFolder);
         running.put(content, fetch);
-        fetch.start(swarm.transfers(), () -> {
-            remove(content, fetch);
+        fetch.start(swarm, summary -> {
+            remove(content, fetch, summary);
             swarm.library().announce(content.id()); // also wakes the readers, which fail or start another download
         });
         return fetch;
     }
 
-    private synchronized void remove(ScopedContent content, Fetch ended) {
+    private synchronized void remove(ScopedContent content, Fetch ended, DownloadSummary summary) {
+        fetched = summary.after(fetched);
         running.remove(content, ended);
+    }
+
+    /** See {@link ContentReader#finishDownloads}. */
+    DownloadSummary finish() throws AgentException, IOException, InterruptedException {
+        for (Fetch fetch : all()) fetch.finish();
+        synchronized (this) {
+            DownloadSummary taken = fetched;
+            fetched = DownloadSummary.NOTHING;
+            return taken;
+        }
+    }
+
+    private synchronized List<Fetch> all() {
+        return List.copyOf(running.values());
     }
 
     @Override
     public void close() {
-        List<Fetch> fetches;
         synchronized (this) {
             isClosed = true;
-            fetches = List.copyOf(running.values());
         }
-        fetches.forEach(Fetch::cancelAndWait);
+        all().forEach(Fetch::cancelAndWait);
     }
 }

@@ -1,11 +1,8 @@
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;
 
+import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.base.model.ScopedContent;
-import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
-import dev.fileswarm.agent.peer.transfer.ContentSource;
-import dev.fileswarm.agent.peer.transfer.FileChangedException;
-import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.swarm.library.Library;
@@ -19,19 +16,17 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Copies one range of a content to a sink, waiting for each chunk until it is verified. Not thread-safe. */
+/** Copies ranges of a content to a sink, waiting for each chunk until it is verified. Not thread-safe. */
 final class RangeCopy {
-    private static final Logger log = LoggerFactory.getLogger(RangeCopy.class);
-
     /** Counts bytes by whether the agent held them when their copy began. */
     record Counters(LongAdder hitBytes, LongAdder missBytes) {}
 
     private final ScopedContent content;
     private final ChunkLayout layout;
     private final Library library;
+    private final LocalData local;
+    private final ChunkSet heldAtStart;
     private final Fetches fetches;
     private final ReadWindow window;
     private final ContentReader.Timeouts timeouts;
@@ -40,41 +35,68 @@ final class RangeCopy {
 
     RangeCopy(
             ScopedContent content,
-            Library library,
+            ContentReader.Swarm swarm,
             Fetches fetches,
             ReadWindow window,
             ContentReader.Timeouts timeouts,
             Counters counters) {
         this.content = content;
         this.layout = content.layout();
-        this.library = library;
+        this.library = swarm.library();
+        this.local = new LocalData(content, library, swarm.localUse());
+        this.heldAtStart = local.held();
         this.fetches = fetches;
         this.window = window;
         this.timeouts = timeouts;
         this.counters = counters;
     }
 
-    /** Copies the bytes from {@code start} up to {@code end} through a buffer of at least one block. */
-    void copy(long start, long end, ByteBuffer buffer, ContentReader.Sink sink)
+    /** Copies the next range through a buffer of at least one block. */
+    void copy(ByteSpan span, ByteBuffer buffer, ContentReader.Sink sink)
             throws AgentException, IOException, InterruptedException {
-        ChunkSet heldAtStart = library.held(content).copy();
+        long position = span.start();
+        while (position < span.end()) {
+            if (Thread.interrupted()) throw new InterruptedException("reading " + content);
+            ChunkIndex chunk = layout.chunkAt(position);
+            long endInChunk = Math.min(span.end(), ByteSpan.of(layout, chunk).end());
+            ChunkSet held = local.held();
+            if (!held.contains(chunk)) position = copyFromFiles(position, endInChunk, buffer, sink);
+            if (position < endInChunk && window.moveTo(chunk, held))
+                fetches.of(content).wake();
+            while (position < endInChunk) position = copyRun(position, endInChunk, buffer, sink);
+        }
+    }
+
+    /** Copies some bytes of one chunk, and returns the position after them. */
+    private long copyRun(long start, long end, ByteBuffer buffer, ContentReader.Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        BlockRun run = runAt(layout.chunkAt(start), start, end, buffer.capacity());
+        if (!tryRead(run, buffer)) {
+            long copied = copyFromFiles(
+                    start, end, buffer, sink); // the chunk may just have been lost to a neighbour's change
+            if (copied > start) return copied;
+            awaitAndRead(run, buffer);
+        }
+        long runStart = layout.offsetOf(run);
+        long next = Math.min(end, runStart + layout.lengthOf(run));
+        (heldAtStart.contains(run.chunk()) ? counters.hitBytes() : counters.missBytes()).add(next - start);
+        sink.write(buffer.limit((int) (next - runStart)).position((int) (start - runStart)));
+        hasSent = true;
+        return next;
+    }
+
+    /** Copies as far as this machine has the files, and returns the position after that. */
+    private long copyFromFiles(long start, long end, ByteBuffer buffer, ContentReader.Sink sink) throws IOException {
         long position = start;
         while (position < end) {
-            ChunkIndex chunk = layout.chunkAt(position);
-            if (window.moveTo(chunk, library.held(content))) fetches.of(content).wake();
-            long endInChunk = Math.min(end, layout.chunkOffset(chunk) + layout.chunkLength(chunk));
-            LongAdder counter = heldAtStart.contains(chunk) ? counters.hitBytes() : counters.missBytes();
-            while (position < endInChunk) {
-                BlockRun run = runAt(chunk, position, endInChunk, buffer.capacity());
-                long runStart = layout.offsetOf(run);
-                long next = Math.min(endInChunk, runStart + layout.lengthOf(run));
-                if (!tryRead(run, buffer)) awaitAndRead(run, buffer);
-                counter.add(next - position);
-                sink.write(buffer.limit((int) (next - runStart)).position((int) (position - runStart)));
-                hasSent = true;
-                position = next;
-            }
+            int length = (int) Math.min(buffer.capacity(), end - position);
+            if (!local.readFiles(buffer.clear().limit(length), position)) break;
+            counters.hitBytes().add(length);
+            sink.write(buffer);
+            hasSent = true;
+            position += length;
         }
+        return position;
     }
 
     private BlockRun runAt(ChunkIndex chunk, long position, long end, int maxBytes) {
@@ -87,18 +109,12 @@ final class RangeCopy {
     /** Reads from the cache, else from an offered file, a tree or a running download. Returns false if none has the chunk. */
     private boolean tryRead(BlockRun run, ByteBuffer buffer) throws IOException {
         buffer.clear().limit((int) layout.lengthOf(run));
+        Optional<ChunkCache.Pin> cached = window.pinIfStored(run.chunk());
+        if (cached.isEmpty()) return local.read(run, buffer);
         try {
-            Optional<ChunkCache.Pin> cached = window.pinIfStored(run.chunk());
-            if (cached.isPresent()) {
-                cached.get().read(buffer, layout.offsetOf(run));
-                return true;
-            }
-            Optional<ContentSource> local = library.find(content.id(), content.scope())
-                    .filter(source -> source.held().contains(run.chunk()));
-            if (local.isPresent()) local.get().read(run, buffer);
-            return local.isPresent();
-        } catch (ChunkWithdrawnException | FileChangedException | FileInDoubtException | StoreException e) {
-            log.debug("chunk {} of {} cannot be read locally: {}", run.chunk(), content, e.getMessage());
+            cached.get().read(buffer, layout.offsetOf(run));
+            return true;
+        } catch (ChunkWithdrawnException damaged) {
             return false;
         }
     }

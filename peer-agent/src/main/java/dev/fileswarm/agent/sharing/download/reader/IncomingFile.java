@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;
 
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.BlockHasher;

@@ -1,32 +1,41 @@
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;
 
+import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
+import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The pins of one reader: the chunk that it is at, and its read-ahead, which never passes the end of its range. Not thread-safe. */
+/** The pins of one reader: the chunk that it is at, and its read-ahead, which stays within its ranges. Not thread-safe. */
 final class ReadWindow implements AutoCloseable {
     private static final long MAX_BYTES = 64 << 20;
     private static final long URGENT_BYTES = 4 << 20;
 
     private final ChunkCache cache;
     private final ScopedContent content;
-    private final int lastChunk;
+
+    /** The chunks that will be read, in ascending order. */
+    private final int[] chunks;
+
     private final int aheadChunks;
     private final int urgentChunks;
     private final NavigableMap<Integer, ChunkCache.Pin> pins = new TreeMap<>();
 
-    /** The first chunk that has not been considered for read-ahead. */
+    /** The position in {@code chunks} of the first that has not been considered for read-ahead. */
     private int frontier;
 
-    ReadWindow(ChunkCache cache, ScopedContent content, ChunkIndex last) {
+    ReadWindow(ChunkCache cache, ScopedContent content, List<ByteSpan> spans) {
         long chunkBytes = content.layout().maxChunkLength();
         this.cache = cache;
         this.content = content;
-        this.lastChunk = last.value();
+        this.chunks = spans.stream()
+                .flatMapToInt(span -> span.chunks(content.layout()))
+                .distinct()
+                .toArray();
         this.aheadChunks = Math.clamp(Math.min(MAX_BYTES, cache.capacityBytes() / 4) / chunkBytes, 1, 256);
         this.urgentChunks = Math.clamp(URGENT_BYTES / chunkBytes, 1, 16);
     }
@@ -37,24 +46,29 @@ final class ReadWindow implements AutoCloseable {
      * @param held the chunks that the agent holds, in the cache or elsewhere; those elsewhere get no pin
      */
     boolean moveTo(ChunkIndex chunk, ChunkSet held) {
-        int position = chunk.value();
-        while (!pins.isEmpty() && pins.firstKey() < position)
+        int position = Arrays.binarySearch(chunks, chunk.value());
+        while (!pins.isEmpty() && pins.firstKey() < chunk.value())
             pins.pollFirstEntry().getValue().close();
+        // What was held elsewhere is gone, so the read-ahead cannot count on that source either.
+        if (!held.contains(chunk) && !pins.containsKey(chunk.value())) frontier = position;
         boolean hasDemand = !held.contains(chunk) && !pin(chunk).isStored();
         for (frontier = Math.max(frontier, position + 1);
-                frontier <= Math.min(lastChunk, position + aheadChunks);
+                frontier <= Math.min(chunks.length - 1, position + aheadChunks);
                 frontier++) {
-            ChunkIndex ahead = new ChunkIndex(frontier);
+            ChunkIndex ahead = new ChunkIndex(chunks[frontier]);
+            if (pins.containsKey(ahead.value())) continue;
             if (held.contains(ahead)) {
                 cache.pinIfStoredAndRoom(content, ahead).ifPresent(pin -> pins.put(ahead.value(), pin));
                 continue;
             }
             Optional<ChunkCache.Pin> pin = cache.pinIfRoom(content, ahead);
             if (pin.isEmpty()) break;
-            pins.put(frontier, pin.get());
+            pins.put(ahead.value(), pin.get());
             hasDemand = true;
         }
-        pins.headMap(position + urgentChunks).values().forEach(ChunkCache.Pin::markUrgent);
+        pins.headMap(chunks[Math.min(chunks.length, position + urgentChunks) - 1], true)
+                .values()
+                .forEach(ChunkCache.Pin::markUrgent);
         return hasDemand;
     }
 

@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.gateway.cache;
+package dev.fileswarm.agent.sharing.download.reader;
 
 import dev.fileswarm.agent.content.store.PlainFiles;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class CacheLimit {
         if (hasWarned || limitBytes == configuredBytes) return;
         hasWarned = true;
         log.warn(
-                "the disk of {} has room for a cache of {}, not {}, so the gateway evicts earlier; free some space or lower its cache size",
+                "the disk of {} has room for a cache of {}, not {}, so it evicts earlier; free some space, or lower a gateway's cache size",
                 folder,
                 PlainFiles.size(limitBytes),
                 PlainFiles.size(configuredBytes));
