@@ -119,9 +119,9 @@ public final class OwnAgent {
                 subscriptions(invocation, given),
                 DiskSettings.folders(config, invocation.surroundings().userHome()),
                 DiskSettings.reservedSpace(config),
-                invocation.isJob() ? 0 : pushCacheBytes(config),
+                invocation.isJob() ? 0 : size(config, "push-cache-size", CacheBudget.DEFAULT_BYTES),
                 new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
-                StreamReaders.DEFAULT_CACHE_BYTES,
+                size(config, "stream-cache-size", StreamReaders.DEFAULT_CACHE_BYTES),
                 "fileswarm " + Program.version());
     }
 
@@ -138,11 +138,10 @@ public final class OwnAgent {
         return all;
     }
 
-    private static long pushCacheBytes(Config config) {
-        String key = "push-cache-size";
+    private static long size(Config config, String key, long defaultBytes) {
         return config.text(key)
                 .map(text -> Sizes.parse(text, config.locate(key)))
-                .orElse(CacheBudget.DEFAULT_BYTES);
+                .orElse(defaultBytes);
     }
 
     private static long bucketCacheBytes(Config config) {

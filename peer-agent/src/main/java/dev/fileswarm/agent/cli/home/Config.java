@@ -63,6 +63,7 @@ public final class Config {
             "compression",
             "bucket-cache-size",
             "push-cache-size",
+            "stream-cache-size",
             DiskSettings.GRACE_KEY,
             DiskSettings.RESERVE_KEY,
             DiskSettings.ROOT_KEY,
