@@ -61,6 +61,10 @@ final class ChunkProgress {
         return leaves;
     }
 
+    synchronized void dropLeaves() {
+        leaves = null;
+    }
+
     /** Puts the claimed blocks among those written. @return whether none is missing; the caller then verifies */
     synchronized boolean written(BitSet blocks) {
         claimed.andNot(blocks);

@@ -247,6 +247,11 @@ final class PartChunks {
         }
     }
 
+    void expectGaps(ChunkIndex chunk) {
+        ChunkProgress progress = coming.computeIfAbsent(chunk, this::begin);
+        if (progress != null) progress.dropLeaves();
+    }
+
     BitSet missingBlocks(ChunkIndex chunk) {
         ChunkProgress progress = coming.computeIfAbsent(chunk, this::begin);
         return progress == null ? new BitSet() : progress.missing();

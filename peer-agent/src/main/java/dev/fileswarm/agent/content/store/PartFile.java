@@ -324,6 +324,11 @@ public final class PartFile implements AutoCloseable {
         }
     }
 
+    /** Keeps no block hashes in memory for chunks that will probably stay incomplete. If one is completed, it is read back. */
+    public void expectGaps(ChunkSet sparse) {
+        sparse.stream().forEach(chunks::expectGaps);
+    }
+
     /** Whether all blocks of the chunk came, and are not what its hash says. */
     public boolean isCorrupt(ChunkIndex chunk) {
         return chunks.isCorrupt(chunk);

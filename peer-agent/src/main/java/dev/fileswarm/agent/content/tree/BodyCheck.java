@@ -119,11 +119,14 @@ public final class BodyCheck {
         long start = block * ChunkLayout.BLOCK_BYTES;
         List<TreeEntry.File> inBlock = index.filesIn(start, ChunkLayout.BLOCK_BYTES);
         if (!inBlock.stream().allMatch(filter::selects)) return;
+        byte[] expected = blockHashes.read(block, 1);
+        if (Arrays.equals(expected, new byte[Digest.BYTES]))
+            return; // its chunk was not fetched whole, and is not served
         ByteBuffer bytes = ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES);
         for (TreeEntry.File file : inBlock) {
             readEnd(file, bytes, (int) (file.bodyEnd() - Math.max(start, file.bodyOffset())));
         }
-        if (!Arrays.equals(Digest.newSha256().digest(bytes.array()), blockHashes.read(block, 1))) {
+        if (!Arrays.equals(Digest.newSha256().digest(bytes.array()), expected)) {
             throw new InvalidIndexException(
                     "the padding after " + TreePaths.quote(inBlock.getLast().path()) + " in the body is not all zeros");
         }

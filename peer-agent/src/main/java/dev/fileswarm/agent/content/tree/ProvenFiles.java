@@ -2,9 +2,13 @@ package dev.fileswarm.agent.content.tree;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.content.hash.BatchHasher;
+import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
@@ -12,7 +16,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The small files that were written in one piece and had their ids, so that {@link BodyCheck} need not open them again. Thread-safe. */
+/** The staged files that were found to have their ids, so that {@link BodyCheck} need not open them again. Thread-safe. */
 public final class ProvenFiles {
     private final Queue<BatchHasher> idleHashers = new ConcurrentLinkedQueue<>();
 
@@ -41,6 +45,16 @@ public final class ProvenFiles {
         Iterator<Digest> roots = hasher.finish().iterator();
         idleHashers.add(hasher);
         whole.forEach(file -> set(file, roots.next().equals(file.content().root())));
+    }
+
+    /** Returns whether a file has its id, and reads it unless a write has shown that. */
+    public boolean prove(TreeEntry.File file, Path path, StreamHasher hasher) throws IOException {
+        if (!contains(file))
+            set(
+                    file,
+                    Files.exists(path)
+                            && hasher.hash(path, LinkOption.NOFOLLOW_LINKS).equals(file.content()));
+        return contains(file);
     }
 
     private synchronized void set(TreeEntry.File file, boolean isProven) {

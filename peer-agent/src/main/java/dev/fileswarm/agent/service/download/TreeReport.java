@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.service.download;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the download of a tree has delivered.
@@ -8,6 +10,20 @@ import org.jspecify.annotations.NullMarked;
  * @param reference such as {@code anna/model:v7}
  * @param files the number of selected files
  * @param size the sum of their sizes
+ * @param unservedFiles how many of the saved files this machine cannot serve by itself; null for none
  */
 @NullMarked
-public record TreeReport(String id, String reference, long files, long size) {}
+public record TreeReport(
+        String id,
+        String reference,
+        long files,
+        long size,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long unservedFiles) {
+    public TreeReport(String id, String reference, long files, long size) {
+        this(id, reference, files, size, null);
+    }
+
+    public TreeReport serving(long servedFiles) {
+        return new TreeReport(id, reference, files, size, servedFiles == files ? null : files - servedFiles);
+    }
+}

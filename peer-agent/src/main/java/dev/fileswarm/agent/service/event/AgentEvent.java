@@ -104,6 +104,21 @@ public sealed interface AgentEvent {
                     state, bytes, totalBytes, bytesPerSecond, secondsLeft, peers, waitingFor, cause, files, totalFiles);
         }
 
+        /** This progress, as a step between others of the given sizes. */
+        public Progress between(long earlierBytes, long laterBytes) {
+            return new Progress(
+                    state,
+                    earlierBytes + bytes,
+                    earlierBytes + totalBytes + laterBytes,
+                    bytesPerSecond,
+                    secondsLeft,
+                    peers,
+                    waitingFor,
+                    obstacle,
+                    files,
+                    totalFiles);
+        }
+
         public Progress withFiles(long complete, long total) {
             return new Progress(
                     state,

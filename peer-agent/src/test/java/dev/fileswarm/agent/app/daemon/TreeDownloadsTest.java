@@ -6,6 +6,7 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.request;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.FuseVolume;
@@ -16,6 +17,7 @@ import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.download.FetchHandle;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.TreeReport;
@@ -23,12 +25,15 @@ import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.offer.OfferRequest;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -171,7 +176,7 @@ class TreeDownloadsTest {
 
         assertThat(describe(target).keySet()).containsExactly("bin", "bin/run");
         assertThat(target.resolve("bin/run")).hasContent("#!/bin/sh").isExecutable();
-        assertThat(report.bytes()).isEqualTo(CHUNK_BYTES);
+        assertThat(report.bytes()).isEqualTo(ChunkLayout.BLOCK_BYTES);
         assertThat(into.toFile().list()).containsExactly("tree");
     }
 
@@ -424,6 +429,52 @@ class TreeDownloadsTest {
         assertThat(into).isEmptyDirectory();
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("into", "offered");
         assertThat(ben.downloads().list()).isEmpty();
+    }
+
+    @Test
+    void a_wrong_file_id_in_a_sparse_selection_is_the_fault_of_the_index() throws Exception {
+        ArtifactVersion version = offerAsPlainFiles(
+                new TestTree().fileWithWrongId("a", randomBytes(8, 100), 0).file("b", randomBytes(9, 500_000)));
+
+        AgentException failure = failureOf(() -> ben.fetch(request(version, target, false, List.of("a")), NOBODY));
+
+        assertThat(failure.code()).isEqualTo("invalid-index");
+        assertThat(into).isEmptyDirectory();
+    }
+
+    @Test
+    void a_bad_block_in_a_sparse_selection_is_the_fault_of_its_sender() throws Exception {
+        ArtifactVersion version =
+                offerAsPlainFiles(new TestTree().file("a", randomBytes(10, 100)).file("b", randomBytes(11, 500_000)));
+        Path body = Path.of(agents.agent("anna").shares().stream()
+                .filter(share -> share.content().equals(version.body()))
+                .findFirst()
+                .orElseThrow()
+                .path());
+        FileTime modified = Files.getLastModifiedTime(body);
+        Files.write(body, new byte[100], StandardOpenOption.WRITE);
+        Files.setLastModifiedTime(body, modified);
+        List<AgentEvent> events = new CopyOnWriteArrayList<>();
+        Agent witness = agents.agent("witness");
+
+        var download = FetchHandle.start(
+                "a", events::add, listener -> witness.fetch(request(version, target, false, List.of("a")), listener));
+
+        await().until(() -> events.toString().contains("anna is banned"));
+        download.cancelAndWait();
+        agents.stop("witness");
+        assertThat(target).doesNotExist();
+    }
+
+    @Test
+    void a_reader_that_goes_away_ends_its_stream() throws Exception {
+        ArtifactVersion version = push(sample());
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        assertThat(failureOf(() -> ben.stream(request(version, target), closed, NOBODY))
+                        .code())
+                .isEqualTo("output-closed");
     }
 
     @Test

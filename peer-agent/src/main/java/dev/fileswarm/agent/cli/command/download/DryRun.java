@@ -34,9 +34,10 @@ record DryRun(FetchEstimate estimate) implements GetResult {
             output.line(name + ": nothing to download");
             return;
         }
-        output.line(name + ": would fetch at most "
-                + Sizes.of(Math.min(estimate.fetchBytes(), estimate.size()))
-                + " of " + Sizes.of(estimate.size()) + ", write " + Count.of(estimate.filesWritten(), "file")
+        // Blocks also hold padding, and bytes of unselected files.
+        String relation = output.wording(estimate.fetchBytes() > estimate.size() ? " for " : " of ", " of ");
+        output.line(name + ": would fetch at most " + Sizes.of(estimate.fetchBytes()) + relation
+                + Sizes.of(estimate.size()) + ", write " + Count.of(estimate.filesWritten(), "file")
                 + (estimate.filesRemoved() == 0 ? "" : ", remove " + estimate.filesRemoved()));
     }
 

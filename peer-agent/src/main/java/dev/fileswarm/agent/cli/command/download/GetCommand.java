@@ -18,6 +18,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.TreeReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -231,7 +232,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         runThroughAgent(queue);
         if (resolved.isBatch()) queue.noteUnsaved();
 
-        if (!results.isEmpty() && !background && !dryRun && !destination.isStdout()) noteSeeding();
+        if (!results.isEmpty() && !background && !dryRun && !destination.isStdout()) output().note(seeding(results));
         failures.endIfAny();
         if (!resolved.isBatch()) results.getFirst().print(output());
         output().result(
@@ -264,14 +265,22 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         agent().download(limits, call);
     }
 
-    private void noteSeeding() throws IOException {
-        boolean isSeeding = agent().isRunning();
-        output().note(
-                        isSeeding
-                                ? Advice.of("seeding while the agent runs; see \"")
-                                        .command("shares")
-                                        .and("\"")
-                                : Advice.of("not seeding; add --seed to serve it to other machines"));
+    private Advice seeding(List<GetResult> results) throws IOException {
+        long files = 0;
+        long unserved = 0;
+        for (GetResult result : results) {
+            TreeReport tree =
+                    result instanceof GetResult.Saved saved ? saved.report().tree() : null;
+            files += tree == null ? 1 : tree.files();
+            if (tree != null && tree.unservedFiles() != null) unserved += tree.unservedFiles();
+        }
+        if (unserved > 0 && unserved == files)
+            return Advice.of("not seeding: other machines cannot fetch these files from this one alone");
+        if (!agent().isRunning()) return Advice.of("not seeding; add --seed to serve it to other machines");
+        String share = unserved == 0 ? "" : (files - unserved) + " of " + files + " files ";
+        return Advice.of("seeding " + share + "while the agent runs; see \"")
+                .command("shares")
+                .and("\"");
     }
 
     private void notePaused(String name) {

@@ -4,6 +4,9 @@ import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ParallelMap;
+import dev.fileswarm.agent.content.hash.ParallelTasks;
+import dev.fileswarm.agent.content.hash.ProgressCounter;
+import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PartData;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -28,8 +31,11 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -182,19 +188,44 @@ public final class StagedTree implements PartData {
         }
     }
 
+    /** Checks the written files that have bytes in unverified chunks by their ids, and returns those chunks of the wrong ones. */
+    public ChunkSet proveFiles(ChunkSet unverified, HashProgress listener) throws IOException, InterruptedException {
+        if (unverified.isEmpty()) return unverified;
+        Set<ChunkIndex> wrong = ConcurrentHashMap.newKeySet();
+        ProgressCounter progress = new ProgressCounter(written.bytesOf(index), listener);
+        ParallelTasks.run("prove-files", written.filesOf(index).iterator(), () -> {
+            StreamHasher hasher = new StreamHasher();
+            return file -> {
+                List<ChunkIndex> chunks = BodyRange.chunksOf(index.body(), file)
+                        .filter(unverified::contains)
+                        .toList();
+                if (!chunks.isEmpty()
+                        && !body.proven().prove(file, BodyRange.locate(index, staging.content(), file), hasher))
+                    wrong.addAll(chunks);
+                progress.add(file.sizeBytes());
+            };
+        });
+        return unverified.filter(wrong::contains);
+    }
+
     /**
      * Proves that the index describes the verified chunks truthfully, then adds the empty files and the links.
      *
+     * @param chunks the verified chunks; {@link #proveFiles} must have passed the files in all others
      * @param update how {@link #finish} is to change the target; null if it creates the target
      * @param mask for new files and folders; null to leave them to this process's umask
      * @throws InvalidIndexException if a file id of the index disagrees with the body
      */
-    public void complete(Manifest manifest, @Nullable UpdatePlan update, @Nullable Umask mask, HashProgress progress)
+    public void complete(
+            Manifest manifest,
+            ChunkSet chunks,
+            @Nullable UpdatePlan update,
+            @Nullable Umask mask,
+            HashProgress progress)
             throws IOException, InterruptedException {
         plan = update;
         umask = mask;
         startSync();
-        ChunkSet chunks = untouched.neededChunks(selection.filter(index), index);
         if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
         try {
             BodyCheck.verify(index, staging.content(), blockHashes, written, body.proven(), progress);

@@ -36,7 +36,7 @@ public record UntouchedFiles(
         return needed(selected).without(kept);
     }
 
-    /** The chunks that the download verifies. With patterns, it does not fetch the unselected neighbours of kept files again. */
+    /** The chunks that the download needs, whole or in part. With patterns, it does not fetch the unselected neighbours of kept files again. */
     public ChunkSet neededChunks(PathFilter selected, TreeIndex index) {
         if (selected.hasNoPatterns()) return needed(selected).chunksOf(index);
         ChunkSet chunks = needed(selected).chunksWithin(index);

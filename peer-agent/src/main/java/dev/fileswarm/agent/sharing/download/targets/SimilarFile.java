@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -68,7 +69,7 @@ final class SimilarFile {
      */
     void copyTo(PartFile part, ChunkSet wanted, HashProgress listener) throws StoreException, InterruptedException {
         try (SteadyFile file = SteadyFile.openForReading(path.toRealPath())) {
-            LocalFill.run(file::read, part, worthCopying(file, part, wanted, listener), listener);
+            LocalFill.run(file::read, part, worthCopying(file, part, wanted, listener), Map.of(), listener);
         } catch (StoreException e) {
             throw e;
         } catch (IOException e) {

@@ -30,7 +30,6 @@ import org.jspecify.annotations.NullMarked;
 public final class Transfers {
 
     private final Library library;
-    private final OwnChunks ownChunks;
     private final SourceFinder finder;
     private final PeerDialer dialer;
     private final Meetings meetings;
@@ -41,7 +40,6 @@ public final class Transfers {
     public Transfers(Library library, SourceFinder finder, PeerDialer dialer, Meetings meetings, DownLine line) {
 
         this.library = library;
-        this.ownChunks = new OwnChunks(library);
         this.finder = finder;
         this.dialer = dialer;
         this.meetings = meetings;
@@ -71,11 +69,9 @@ public final class Transfers {
     DownloadSummary run(DownloadPlan plan, PartFile part, DownloadTarget target, JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         boolean isFromAnyPeer = plan.onlyFrom().isEmpty();
-        ChunkSet untried = isFromAnyPeer
-                ? plan.wanted().copy()
-                : ChunkSet.none(plan.wanted().chunkCount());
-        if (isFromAnyPeer && ownChunks.provideManifest(part)) ownChunks.copy(untried, part, job.cancellable(listener));
-        part.requireRoom(plan.wanted());
+        OwnChunks own = new OwnChunks(library, part, plan.wanted(), target);
+        if (isFromAnyPeer && own.provideManifest()) own.copy(job.cancellable(listener));
+        if (!(target instanceof DownloadTarget.Blocks)) part.requireRoom(plan.wanted());
         AgentListener observer = event -> {
             if (event instanceof AgentEvent.Progress progress && progress.bytes() > 0) job.dataArrived();
             listener.on(event);
@@ -87,7 +83,7 @@ public final class Transfers {
             job.engineStarted(engine);
 
             DownloadSummary summary =
-                    awaitEnd(engine, reporter, () -> !job.isPaused() && ownChunks.catchUp(untried, part, engine));
+                    awaitEnd(engine, reporter, () -> isFromAnyPeer && !job.isPaused() && own.catchUp(engine));
             return switch (summary.end()) {
                 case DownloadEnd.Failed failed ->
                     throw FetchReports.failure(
@@ -101,9 +97,9 @@ public final class Transfers {
     /** Gets the manifest of a content and no chunk, so that local data can be verified before peers are asked. */
     void fetchManifest(FetchRequest request, PartFile part, JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        if (ownChunks.provideManifest(part)) return;
         DownloadPlan plan = Plans.of(request.options(), part.content())
                 .chunks(ChunkSet.none(part.content().layout().chunkCount()));
+        if (new OwnChunks(library, part, plan.wanted(), new DownloadTarget.InPlace()).provideManifest()) return;
         String state = request instanceof FetchRequest.Tree ? "index" : "fetching-manifest";
         run(
                 plan,

@@ -15,6 +15,7 @@ import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
+import dev.fileswarm.agent.swarm.tree.reuse.BodyPlan;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
@@ -38,7 +39,9 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
                             ? indexes.fetchCutList(download, Optional.empty(), true, JobControl.NONE, listener, _ -> {})
                                     .map(MetadataSource::file)
                             : Optional.empty());
-            long fetchBytes = local.missingBytes(update.needed().chunksOf(index));
+            BodyPlan body = BodyPlan.of(index, download.filter(), update.untouched(), local);
+            long fetchBytes = local.missingBytes(body.wholeAndEdges())
+                    + body.sparseBytes(index.body().layout());
             UpdatePlan plan = update.plan();
             return plan == null
                     ? new FetchEstimate(

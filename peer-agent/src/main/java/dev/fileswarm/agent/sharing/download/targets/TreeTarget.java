@@ -27,11 +27,10 @@ import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
 import dev.fileswarm.agent.sharing.tree.share.PatchFile;
 import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
-import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
 import dev.fileswarm.agent.swarm.tree.reuse.Aligner;
-import dev.fileswarm.agent.swarm.tree.reuse.LocalFill;
+import dev.fileswarm.agent.swarm.tree.reuse.BodyPlan;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.rollout.StepProgress;
@@ -183,6 +182,7 @@ final class TreeTarget implements JobTarget {
         PartOpener opener = new StagingOpener(request, indexes, update.untouched(), update.links());
         PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
         List<Library.Registration> served = new ArrayList<>();
+        FetchReport report;
         boolean isPlacing = false;
         Library.Registration provisional = beginProvisional(needed, arrival);
         try (DiskReserve.Claim _ = claimSpace(part, needed, arrival, update);
@@ -206,24 +206,34 @@ final class TreeTarget implements JobTarget {
                         .ifPresent(served::add);
                 return cutList.map(MetadataSource::file);
             });
+            BodyPlan plan = BodyPlan.of(arrival.index(), download.filter(), update.untouched(), local);
+            BodyTransfer body = new BodyTransfer(transfers, part, plan, request.options(), job);
+            long copiedBytes = 0;
             if (!local.isEmpty()) {
                 transfers.fetchManifest(request, part, job, listener);
-                LocalFill.run(local, part, needed, hashing(job, listener).as(StepProgress.COPYING));
+                copiedBytes = body.fillLocally(
+                        local,
+                        update.untouched().written(download.filter()),
+                        hashing(job, listener).as(StepProgress.COPYING));
                 transfers.library().announce(request.contentId());
             }
             Optional<PatchName> patchName =
                     download.patch().filter(_ -> request.options().pauseAtPercent() == null);
-            if (patchName.isPresent()) applyPatch(patch, patchName.get(), part, needed, job, listener);
+            if (patchName.isPresent()) applyPatch(patch, patchName.get(), part, plan.whole(), job, listener);
             Optional<Aligner> aligner =
                     base.map(held -> Aligner.ofTrees(arrival.index(), local, held, held.bodyAsBase()));
-            DownloadSummary summary = new DeltaTransfer(transfers, part, job, files.addTo(listener, part))
-                    .run(Plans.of(request.options(), part, needed), aligner, new DownloadTarget.InPlace());
-            FetchReport report = FetchReports.of(part, summary, foundBytes);
+            AgentListener counting = files.addTo(listener, part);
+            DownloadSummary summary = body.fetch(aligner, counting);
             if (request.options().pauseAtPercent() != null
-                    && (!part.isComplete() || request.destination().force())) return new JobResult(report, false);
+                    && (!part.isComplete() || request.destination().force()))
+                return new JobResult(FetchReports.of(part, summary, foundBytes), false);
+            summary = body.fetchSpareEdges(listener).after(summary);
+            summary = body.verifySparseFiles(counting, hashing(job, listener).as(StepProgress.CHECKING))
+                    .after(summary);
+            FetchReport fetched = FetchReports.of(part, summary, foundBytes);
+            report = fetched.withSavings(fetched.reusedBytes() + copiedBytes, fetched.wireBytes());
             isPlacing = true;
-            place(part, needed, arrival, update, patch.file(), job, files.addTo(listener, part));
-            return delivered(report, download, files, arrival.index());
+            place(body, arrival, update, patch.file(), job, counting);
         } finally {
             served.forEach(Library.Registration::close);
             unfinished.release(part);
@@ -232,6 +242,7 @@ final class TreeTarget implements JobTarget {
             provisional.close();
             transfers.library().announce(request.contentId());
         }
+        return delivered(report, download, files, arrival.index());
     }
 
     /** A part can touch every chunk. The tracker must not count it as a complete copy, since the unselected bytes are dropped. */
@@ -269,36 +280,39 @@ final class TreeTarget implements JobTarget {
     }
 
     private void place(
-            PartFile part,
-            ChunkSet needed,
+            BodyTransfer body,
             TreeSeeder.Arrival arrival,
             TreeUpdate update,
             Optional<PatchFile> patch,
             JobControl job,
             AgentListener listener)
             throws IOException, InterruptedException {
+        PartFile part = body.part();
+        ChunkSet verified = body.verified();
         StagedTree staged = (StagedTree) part.data();
         Manifest manifest = part.manifest().orElseThrow();
         staged.complete(
                 manifest,
+                verified,
                 update.plan(),
                 request.destination().umask(),
                 hashing(job, listener).as(StepProgress.CHECKING));
         long bytes = part.receivedBytes();
         listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
         update.history().beginUpdate(arrival.indexFile());
-        part.finish(request.destination().force(), needed);
+        part.finish(request.destination().force(), verified);
         // The tree is in place, so it gets its record even if the download was cancelled during the sync.
         boolean wasInterrupted = Thread.interrupted();
         try {
-            seeder.seed(arrival, staged.metadata(), manifest, patch);
+            seeder.seed(arrival, staged, body.plan().edges().filter(verified::contains), manifest, patch);
         } finally {
             if (wasInterrupted) Thread.currentThread().interrupt();
         }
     }
 
     private JobResult delivered(FetchReport ofBody, TreeDownload download, FileProgress files, TreeIndex index) {
-        TreeReport tree = download.report(files, index);
+        long servedFiles = files.countComplete(transfers.library().held(request.scopedContent()));
+        TreeReport tree = download.report(files, index).serving(servedFiles);
         // The body has padding, and of a part it has the neighbours' bytes.
         FetchReport report = ofBody.withSavings(
                 Math.min(ofBody.reusedBytes(), tree.size()), ofBody.wireBytes() + metadataWireBytes.get());

@@ -196,7 +196,8 @@ final class TreeUpdate implements AutoCloseable {
             search.addChangedFilesOf(held.getFirst());
         }
         search.searchPaths(request.options().reusePaths());
-        guessBase.ifPresent(search::guessFrom);
+        if (download.filter().selectsAll())
+            guessBase.ifPresent(search::guessFrom); // only whole chunks show where a guess is wrong
         return search.finish(cutList.fetch(search.needsCutList()).orElse(null));
     }
 

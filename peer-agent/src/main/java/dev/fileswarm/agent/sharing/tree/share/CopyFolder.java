@@ -135,6 +135,10 @@ record CopyFolder(Path path) {
         return path.resolve("cache");
     }
 
+    EdgeChunks edges(ContentId body) {
+        return new EdgeChunks(path.resolve("edges"), body.layout());
+    }
+
     /** See {@link StandIns}. */
     Path standIns() {
         return path.resolve("stand-ins");

@@ -58,6 +58,7 @@ final class SharedTree implements ContentSource {
     private final Optional<MetadataSource> patch;
     private final CopyHandle handle;
     private final CopyCache cache;
+    private final ChunkSet edges;
     private final Listener listener;
 
     @GuardedBy("this")
@@ -100,10 +101,18 @@ final class SharedTree implements ContentSource {
         this.patch = folder.patch().map(MetadataSource::new);
         this.handle = new CopyHandle(copy, root, folder);
         this.cache = new CopyCache(folder.cache(), budget);
+        this.edges = folder.edges(body).stored();
         this.checks = work.newJob();
         this.listener = listener;
         this.corrupt = ChunkSet.none(body.layout().chunkCount());
-        this.held = copy.missingSinceMillis() == 0 ? copy.chunks() : corrupt.copy();
+        this.held = copy.missingSinceMillis() == 0 ? servable() : corrupt.copy();
+    }
+
+    /** The chunks that are held while no file has changed. */
+    private ChunkSet servable() {
+        ChunkSet chunks = copy.chunks();
+        chunks.addAll(edges);
+        return chunks;
     }
 
     TreeCopy copy() {
@@ -186,6 +195,11 @@ final class SharedTree implements ContentSource {
     public void read(BlockRun run, ByteBuffer into) throws IOException {
         wasRead = true;
         try (CopyHandle.Lease lease = handle.lease()) {
+            if (edges.contains(run.chunk())) {
+                if (folder.edges(body).read(lease.copy(), run, into)) return;
+                withdraw(lease.copy(), run.chunk(), List.of());
+                throw new ChunkWithdrawnException();
+            }
             ByteBuffer blocks = into.slice();
             List<TreeEntry.File> suspects =
                     lease.copy().read(into, body.layout().offsetOf(run));
@@ -359,7 +373,7 @@ final class SharedTree implements ContentSource {
 
     /** Withdraws the uncached chunks of changed files, and holds those of restored files again. */
     private void check() throws IOException, InterruptedException {
-        ChunkSet intact = copy.chunks();
+        ChunkSet intact = servable();
         String firstChanged = null;
         boolean hasEdits = false;
         try (CopyHandle.Lease lease = handle.lease()) {
@@ -387,9 +401,9 @@ final class SharedTree implements ContentSource {
         synchronized (this) {
             chunks.removeAll(corrupt);
             if (chunks.equals(held)) return;
-            wasIntact = held.equals(copy.chunks());
+            wasIntact = held.equals(servable());
             held = chunks;
-            if (changedPath != null || held.equals(copy.chunks())) changedFile = changedPath;
+            if (changedPath != null || held.equals(servable())) changedFile = changedPath;
         }
         listener.heldChanged(this, wasIntact ? changedPath : null);
     }

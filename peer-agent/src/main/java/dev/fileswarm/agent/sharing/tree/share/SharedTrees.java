@@ -258,6 +258,7 @@ public final class SharedTrees implements AutoCloseable {
         return served.stream()
                 .anyMatch(tree -> tree.copy().tree().equals(treeId)
                         && tree.root().equals(path)
+                        && tree.copy().chunks().isComplete()
                         && tree.held().isComplete());
     }
 

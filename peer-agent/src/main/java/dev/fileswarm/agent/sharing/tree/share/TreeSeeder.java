@@ -13,6 +13,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BlockHashRepair;
+import dev.fileswarm.agent.content.tree.staging.StagedTree;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -57,7 +58,7 @@ public final class TreeSeeder {
 
     /** Fills the block hashes and identities of a new copy, and returns the manifest of its body. */
     private interface HashSource {
-        Manifest fill(TreeMetadata into) throws IOException, InterruptedException;
+        Manifest fill(CopyFolder into) throws IOException, InterruptedException;
     }
 
     /** Stops serving a copy that was deleted from the target, which would claim chunks that the new download has yet to fetch. */
@@ -82,11 +83,12 @@ public final class TreeSeeder {
     }
 
     /** Serves a tree that has just been downloaded, without hashing it again. */
-    public void seed(Arrival arrival, TreeMetadata staged, Manifest manifest, Optional<PatchFile> patch)
+    public void seed(Arrival arrival, StagedTree staged, ChunkSet edges, Manifest manifest, Optional<PatchFile> patch)
             throws InterruptedException {
         add(arrival, patch, into -> {
-            Files.copy(staged.blockHashes(), into.blockHashes());
-            Files.copy(staged.identities(), into.identities());
+            Files.copy(staged.metadata().blockHashes(), into.metadata().blockHashes());
+            Files.copy(staged.metadata().identities(), into.metadata().identities());
+            into.edges(manifest.content()).store(edges, staged::read);
             return manifest;
         });
     }
@@ -96,8 +98,8 @@ public final class TreeSeeder {
         if (trees.isServed(arrival.request().id(), realPath(arrival.target()))) return false;
         ContentId body = arrival.index().body();
         add(arrival, Optional.empty(), into -> {
-            recordIdentities(arrival, into); // before hashing, so that a later change is noticed
-            try (BlockHashFile hashes = BlockHashFile.open(into.blockHashes())) {
+            recordIdentities(arrival, into.metadata()); // before hashing, so that a later change is noticed
+            try (BlockHashFile hashes = BlockHashFile.open(into.metadata().blockHashes())) {
                 ChunkSet all = ChunkSet.all(body.layout().chunkCount());
                 BlockHashRepair.compute(
                         hashes, body, all, (buffer, offset) -> readBody(arrival, buffer, offset), progress);
@@ -118,7 +120,7 @@ public final class TreeSeeder {
             Path cutList = arrival.cutList();
             if (cutList != null && Files.exists(cutList)) Placement.linkOrCopy(cutList, metadata.cuts());
             ChunkSet held = arrival.present().chunksWithin(arrival.index());
-            folder.writeManifest(hashes.fill(metadata));
+            folder.writeManifest(hashes.fill(folder));
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
             boolean isWholeVersion =

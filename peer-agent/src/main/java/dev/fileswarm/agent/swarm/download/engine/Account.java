@@ -38,7 +38,7 @@ final class Account {
     }
 
     DownloadProgress progress(DownloadState state, long nowNanos) {
-        long receivedBytes = chunks.verifiedBytes() + selection.begunBytes();
+        long receivedBytes = chunks.receivedBytes(selection.begunBytes());
         long rate = state == DownloadState.TRANSFERRING ? tally.bytesPerSecond(nowNanos) : 0;
         return new DownloadProgress(
                 state,

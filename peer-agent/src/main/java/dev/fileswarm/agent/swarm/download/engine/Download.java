@@ -11,6 +11,7 @@ import dev.fileswarm.agent.peer.selection.Step;
 import dev.fileswarm.agent.peer.wire.Follow;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.swarm.diagnosis.Measurements;
+import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -18,6 +19,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -97,6 +99,23 @@ final class Download {
     /** Blocks that an earlier run left of a chunk that is not held. */
     void foundOnDisk(ChunkIndex chunk, BitSet blocks) {
         selection.foundOnDisk(chunk, blocks);
+        settleSparse(chunk);
+    }
+
+    /** Limits each wanted chunk to some blocks. The picker takes the others for present. Call this first. */
+    void wantOnly(Map<ChunkIndex, BitSet> blocks) {
+        plan.wanted().stream().forEach(chunk -> {
+            chunks.wantOnly(chunk, blocks.get(chunk));
+            selection.foundOnDisk(chunk, chunks.skipped(chunk));
+        });
+        siteSearch.takeNoShare();
+        requireManifest();
+    }
+
+    /** A sparse chunk is done once its wanted blocks are here. It is not held, so it is not announced. */
+    private void settleSparse(ChunkIndex chunk) {
+        boolean isDone = chunks.isSparse() && selection.hasReceived(new BlockRun(chunk, 0, layout.blockCount(chunk)));
+        if (isDone && chunks.verified(chunk)) selection.verified(chunk);
     }
 
     /** Makes the download wait for the manifest even if it wants no chunk. */
@@ -342,8 +361,9 @@ final class Download {
             case DownloadEvent.Suggested suggested -> {
                 // A super-seeder suggests any chunk, so a download of chosen chunks would mostly wait for it.
                 // A download that has not asked the tracker knows no peer from which it could get the others.
-                if (plan.wanted().isComplete() && !sources.findPause().isPostponed())
-                    selection.suggested(peer, suggested.chunks(), nowNanos);
+                if (plan.wanted().isComplete()
+                        && !chunks.isSparse()
+                        && !sources.findPause().isPostponed()) selection.suggested(peer, suggested.chunks(), nowNanos);
             }
             case DownloadEvent.Writing writing -> selection.showedLife(peer, nowNanos);
             case DownloadEvent.SmallDeltaCame delta -> selection.receivedSmallDelta(peer, delta.sizeBytes(), nowNanos);
@@ -368,7 +388,7 @@ final class Download {
         boolean isDuplicate = event.accepted() == Accepted.DUPLICATE;
         if (isDuplicate && !selection.hasReceived(event.run())) actions.add(new DownloadAction.ReadChunk(chunk));
         switch (event.accepted()) {
-            case INCOMPLETE, DUPLICATE -> {}
+            case INCOMPLETE, DUPLICATE -> settleSparse(chunk);
             case VERIFIED -> verified(chunk, nowNanos);
             case CORRUPT -> corrupt(chunk, nowNanos);
         }
@@ -403,7 +423,8 @@ final class Download {
             BitSet present = new BitSet();
             present.set(0, layout.blockCount(event.chunk()));
             present.andNot(event.missingBlocks());
-            selection.foundOnDisk(event.chunk(), present);
+            present.or(chunks.skipped(event.chunk()));
+            foundOnDisk(event.chunk(), present);
         }
     }
 

@@ -109,6 +109,7 @@ public final class RunningDownload {
         this.nextProgressNanos = clock.nanos();
         this.download = new Download(this.plan, part.held(), part.manifest().orElse(null), clock.nanos());
         if (target instanceof DownloadTarget.InPlace) download.requireManifest();
+        if (target instanceof DownloadTarget.Blocks blocks) download.wantOnly(blocks.wanted());
         if (finder.hasSite()) download.siteSearch().expectSite();
         this.progress = download.progress(clock.nanos());
         this.gauges = new Gauges(part, clock.nanos());
@@ -128,6 +129,7 @@ public final class RunningDownload {
     private boolean isSmall() {
         if (target instanceof DownloadTarget.OnDemand || plan.content().layout().kind() != ChunkLayout.Kind.STANDARD)
             return false;
+        if (target instanceof DownloadTarget.Blocks) return progress.wantedBytes() <= SMALL_BYTES;
         return plan.wanted().isEmpty() || plan.content().sizeBytes() - part.receivedBytes() <= SMALL_BYTES;
     }
 
@@ -392,8 +394,7 @@ public final class RunningDownload {
             case DownloadAction.TellNote note -> listening(() -> listener.note(note.text()));
             case DownloadAction.Finish finish -> {
                 if (target instanceof DownloadTarget.ToFile file) errands.finish(file.force());
-                if (target instanceof DownloadTarget.InPlace || target instanceof DownloadTarget.OnDemand)
-                    errands.run("finish", () -> post(new DownloadEvent.Ended(new DownloadEnd.ChosenChunksFetched())));
+                else errands.run("finish", () -> post(new DownloadEvent.Ended(new DownloadEnd.ChosenChunksFetched())));
             }
             case DownloadAction.TellEnd told -> throw new IllegalStateException("the loop ends with " + told);
         }

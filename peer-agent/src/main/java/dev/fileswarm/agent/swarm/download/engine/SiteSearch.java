@@ -17,7 +17,7 @@ final class SiteSearch {
 
     private final Selection selection;
     private final Sources sources;
-    private final @Nullable String selectionId;
+    private @Nullable String selectionId;
     private final long startNanos;
     private boolean expectsSite;
     private boolean hasUnplacedPeer;
@@ -35,6 +35,11 @@ final class SiteSearch {
         CRC32 checksum = new CRC32();
         checksum.update(plan.wanted().toMap());
         return Long.toHexString(checksum.getValue());
+    }
+
+    /** For a download of single blocks, which it cannot pass on. */
+    void takeNoShare() {
+        selectionId = null;
     }
 
     /** Holds requests back until the tracker has said which peers are neighbors. */

@@ -3,6 +3,9 @@ package dev.fileswarm.agent.swarm.download.engine;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 
 /** How much of what is wanted is there. */
 final class WantedChunks {
@@ -12,6 +15,11 @@ final class WantedChunks {
     private long wantedBytes;
     private long missingBytes;
     private int heldChunks;
+
+    /** The unwanted blocks of each chunk; empty if chunks are wanted whole. */
+    private final Map<ChunkIndex, BitSet> skipped = new HashMap<>();
+
+    private long skippedBytes;
 
     /** @param held all that is there at the beginning, wanted or not */
     WantedChunks(ChunkLayout layout, ChunkSet wanted, ChunkSet held) {
@@ -40,6 +48,27 @@ final class WantedChunks {
         missingBytes -= layout.chunkLength(chunk);
         heldChunks++;
         return true;
+    }
+
+    /** Wants only these blocks of a chunk. */
+    void wantOnly(ChunkIndex chunk, BitSet blocks) {
+        BitSet others = (BitSet) blocks.clone();
+        others.flip(0, layout.blockCount(chunk));
+        skipped.put(chunk, others);
+        skippedBytes += layout.lengthOf(chunk, others);
+    }
+
+    boolean isSparse() {
+        return !skipped.isEmpty();
+    }
+
+    BitSet skipped(ChunkIndex chunk) {
+        return skipped.getOrDefault(chunk, new BitSet());
+    }
+
+    /** Takes the bytes of the begun chunks, among which the picker counts the skipped blocks. */
+    long receivedBytes(long begunBytes) {
+        return Math.min(wantedBytes(), wantedBytes - missingBytes + begunBytes - skippedBytes);
     }
 
     /** Changes what is wanted. The chunks that were verified so far keep counting. */
@@ -71,11 +100,11 @@ final class WantedChunks {
     }
 
     long wantedBytes() {
-        return wantedBytes;
+        return wantedBytes - skippedBytes;
     }
 
     long verifiedBytes() {
-        return wantedBytes - missingBytes;
+        return isSparse() ? 0 : wantedBytes - missingBytes;
     }
 
     private long bytesOf(ChunkSet chunks) {

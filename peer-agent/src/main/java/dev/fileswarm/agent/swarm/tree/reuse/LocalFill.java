@@ -1,11 +1,15 @@
 package dev.fileswarm.agent.swarm.tree.reuse;
 
+import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.hash.BlockHasher;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ParallelTasks;
 import dev.fileswarm.agent.content.hash.ProgressCounter;
 import dev.fileswarm.agent.content.store.PartFile;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.staging.KeptFiles;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -16,7 +20,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -44,18 +50,71 @@ public final class LocalFill {
         new LocalFill(part, map::piecesOf, map.kept()).run(wanted, listener);
     }
 
-    /** The same for any content, from a source that has its bytes at the same offsets. Each read lies within one chunk. */
-    public static void run(BlockReader source, PartFile part, ChunkSet wanted, HashProgress listener)
+    /**
+     * The same for any content, from a source that has its bytes at the same offsets. Each read lies within one chunk.
+     *
+     * @param sparse the wanted blocks of the chunks that are not wanted whole
+     */
+    public static void run(
+            BlockReader source, PartFile part, ChunkSet wanted, Map<ChunkIndex, BitSet> sparse, HashProgress listener)
             throws IOException, InterruptedException {
         ChunkLayout layout = part.content().layout();
         Function<BlockRun, Pieces> whole = run -> {
             long start = layout.offsetOf(run);
             long end = start + layout.lengthOf(run);
             Pieces pieces = new Pieces(start, end);
-            pieces.add(start, end, source, start);
+            BitSet blocks = sparse.get(run.chunk());
+            for (int block = 0; block < run.blockCount(); block++) {
+                long from = start + (long) block * ChunkLayout.BLOCK_BYTES;
+                if (blocks == null || blocks.get(run.firstBlock() + block))
+                    pieces.add(from, Math.min(end, from + ChunkLayout.BLOCK_BYTES), source, from);
+            }
+            pieces.missingUpTo(end);
             return pieces;
         };
         new LocalFill(part, whole, null).run(wanted, listener);
+    }
+
+    /**
+     * Copies what the selected files have in these chunks from equal local files, and returns its size. The rest of their blocks is not
+     * known, so the part file does not count these bytes, and the caller has to verify the files.
+     */
+    public static long copyFiles(
+            ReuseMap map, PathFilter selected, PartFile part, ChunkSet chunks, HashProgress listener)
+            throws IOException, InterruptedException {
+        if (chunks.isEmpty()) return 0;
+        ChunkLayout layout = part.content().layout();
+        ProgressCounter progress = new ProgressCounter(layout.lengthOf(chunks), listener);
+        LongAdder copiedBytes = new LongAdder();
+        part.expectGaps(chunks);
+        ParallelTasks.run("reuse", chunks.stream().iterator(), () -> chunk -> {
+            for (BlockRun run : runsOf(layout, chunk)) {
+                ByteSpan span = new ByteSpan(layout.offsetOf(run), layout.offsetOf(run) + layout.lengthOf(run));
+                for (TreeEntry.File file : map.index().filesIn(span.start(), span.lengthBytes())) {
+                    if (selected.selects(file)) copiedBytes.add(copyFile(map, file, span, part));
+                }
+            }
+            progress.add(layout.chunkLength(chunk));
+        });
+        return copiedBytes.sum();
+    }
+
+    private static long copyFile(ReuseMap map, TreeEntry.File file, ByteSpan within, PartFile part) throws IOException {
+        Locations.Location equal = map.findWhole(file).orElse(null);
+        if (equal == null) return 0;
+        long start = Math.max(within.start(), file.bodyOffset());
+        ByteBuffer bytes = ByteBuffer.allocate((int) (Math.min(within.end(), file.bodyEnd()) - start));
+        try {
+            equal.source().read(bytes.slice(), equal.offset() + start - file.bodyOffset());
+        } catch (IOException e) {
+            return 0; // the file fails its verification, and is fetched
+        }
+        try {
+            part.data().write(bytes, start);
+        } catch (IOException e) {
+            throw StoreException.of(e, "write", part.partPath());
+        }
+        return bytes.capacity();
     }
 
     /** Divides a chunk into runs that fit into memory. */

@@ -55,6 +55,20 @@ public final class ReuseMap {
         return kept;
     }
 
+    TreeIndex index() {
+        return index;
+    }
+
+    boolean hasWhole(TreeEntry.File file) {
+        return findWhole(file).isPresent();
+    }
+
+    Optional<Locations.Location> findWhole(TreeEntry.File file) {
+        return kept.pathOf(file)
+                .map(path -> new Locations.Location(new LocalFile(path), 0))
+                .or(() -> equalFiles.find(Locations.keyOf(file.content())));
+    }
+
     Pieces piecesOf(BlockRun run) {
         long runStart = layout().offsetOf(run);
         long runEnd = runStart + layout().lengthOf(run);
@@ -63,9 +77,7 @@ public final class ReuseMap {
             long start = Math.max(runStart, file.bodyOffset());
             long end = Math.min(runEnd, file.bodyEnd());
             pieces.startFile(start);
-            Optional<Locations.Location> whole = kept.pathOf(file)
-                    .map(path -> new Locations.Location(new LocalFile(path), 0))
-                    .or(() -> equalFiles.find(Locations.keyOf(file.content())));
+            Optional<Locations.Location> whole = findWhole(file);
             if (whole.isPresent())
                 pieces.add(start, end, whole.get().source(), whole.get().offset() + start - file.bodyOffset());
             else changedFiles.addFound(start, end, pieces);

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.content.ChunkSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -84,7 +85,8 @@ class LinkPlanTest {
         try (StagedTree staged = StagedTree.open(
                 folder.resolve("staging"), target, metadata.index(), all, plan.untouched(), plan, () -> {})) {
             staged.verified(new ChunkIndex(0), Files.readAllBytes(metadata.blockHashes()));
-            staged.complete(manifest, null, null, HashProgress.NONE);
+            staged.complete(
+                    manifest, ChunkSet.all(manifest.content().layout().chunkCount()), null, null, HashProgress.NONE);
             staged.finish(target, /* replace= */ false);
         }
     }
