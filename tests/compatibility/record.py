@@ -25,6 +25,7 @@ import artifacts
 import fleet
 import folders
 import models
+import working_copies
 from bson import json_util  # type: ignore[import-not-found]
 from pymongo import MongoClient  # type: ignore[import-not-found]
 from release import Release, wait_until
@@ -124,14 +125,13 @@ def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list
     add("operator", "GET", "/bans")
     for path in artifacts.rest_paths() if release.has_artifacts else []:
         add("finn", "GET", path)
-    for caller, path in fleet.rest_reads() if release.has_readers else []:
-        add(caller, "GET", path, without=("outdated",))
-    for caller, path in archives.rest_reads() if release.has_archives else []:
-        add(caller, "GET", path, without=("outdated",))
-    for caller, path in models.rest_reads() if release.has_successions else []:
-        add(caller, "GET", path, without=("outdated",))
-    for caller, path in folders.rest_reads() if release.has_startup_checks else []:
-        add(caller, "GET", path, without=("outdated",))
+    reads = fleet.rest_reads() if release.has_readers else []
+    reads += archives.rest_reads() if release.has_archives else []
+    reads += models.rest_reads() if release.has_successions else []
+    reads += folders.rest_reads() if release.has_startup_checks else []
+    reads += working_copies.rest_reads() if release.has_listings else []
+    for caller, path in reads:
+        add(caller, "GET", path, without=("outdated", "unsearched"))
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
     volatile = ("leaseUntil", "tableVersion", "credential", "credentialExpiresAt")
     add("ann", "POST", "/peers/ann/heartbeat", {}, without=volatile)
@@ -157,7 +157,7 @@ def dump_documents(release: Release) -> str:
 
 def copy_state(output: Path) -> None:
     """Copies only regular files. Folders, links, modes and inodes go into recording.json."""
-    transient = shutil.ignore_patterns("log", "*.lock", "socket", "eve")
+    transient = shutil.ignore_patterns("log", "*.lock", "socket", "agent.sock", "eve")
     shutil.copytree(WORK / "tracker", output / "tracker", ignore=transient)
     peers = WORK / "peers"
     files, modified, attributes = {}, {}, {}
@@ -217,6 +217,10 @@ def main() -> None:
     (output / "help.jsonl").write_text(release.run("ann", "help", "--json"))
     peers = ["ann", "bob"]
     with release.tracker() as url:
+        secrets = {}
+        if release.has_listings:
+            secrets = working_copies.use_agents(release, url)
+            peers += working_copies.PEERS
         if release.has_startup_checks:
             folders.use_agents(release, url)
             peers += folders.PEERS
@@ -228,7 +232,7 @@ def main() -> None:
             write_zip(output / "bucket.zip", bucket.objects())
             peers += archives.PEERS
         if release.has_readers:
-            write_json(output / "secrets.json", fleet.use_agents(release, url))
+            write_json(output / "secrets.json", secrets | fleet.use_agents(release, url))
             peers += fleet.PEERS
         use_agents(release, url)
         if release.has_artifacts:

@@ -53,6 +53,7 @@ class Release:
         self.has_readers = "/api/v1/artifacts/{owner}/{name}/readers" in contract
         self.has_archives = "/api/v1/archives/" in contract  # and attachable folders
         self.has_successions = "/successions" in contract  # and patches, supervised servers and backups
+        self.has_listings = "/api/v1/listings/" in contract  # and working copies, watches and partial subscriptions
         commands = checkout / "docs/reference/commands.md"
         self.has_startup_checks = commands.exists() and "--startup-check" in commands.read_text()
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("FILESWARM_")}

@@ -29,7 +29,6 @@ import org.bson.BsonDocument;
 import org.bson.BsonValue;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
 /** Today's tracker restores the backup that a release took. It has a change of keys: see tests/compatibility/models.py. */
@@ -38,7 +37,7 @@ class ReleasedBackupTest {
     Path folder;
 
     @ParameterizedTest
-    @EnumSource(from = "FIFTH")
+    @Releases(from = ReleasedTracker.FIFTH)
     void a_restore_brings_back_every_document_and_secret(ReleasedTracker release)
             throws IOException, GeneralSecurityException {
         DataFolder data = restore(release);
@@ -68,7 +67,7 @@ class ReleasedBackupTest {
     }
 
     @ParameterizedTest
-    @EnumSource(from = "FIFTH")
+    @Releases(from = ReleasedTracker.FIFTH)
     void the_restored_tracker_responds_as_the_release_did_and_takes_only_the_new_key(ReleasedTracker release)
             throws IOException, GeneralSecurityException {
         try (EmbeddedStore store = EmbeddedStore.open(restore(release).store());

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  * tests/compatibility/fleet.py. The tests share a tracker, and none changes what another one reads.
  */
 @ParameterizedClass
-@EnumSource(value = ReleasedTracker.class, from = "THIRD")
+@Releases(from = ReleasedTracker.THIRD)
 class ReleasedFleetTest {
     private static final String SECRET = "/api/v1/artifacts/hana/secret";
     private static final int KEY_BYTES = 32;

@@ -18,12 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.util.FileSystemUtils;
 
 /** Today's tracker opens the data folder that each released tracker wrote. */
 @ParameterizedClass
-@EnumSource(ReleasedTracker.class)
+@Releases
 class ReleasedJournalTest {
     @Parameter
     ReleasedTracker release;

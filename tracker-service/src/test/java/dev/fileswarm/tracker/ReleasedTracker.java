@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.client.MongoClient;
@@ -34,7 +35,8 @@ public enum ReleasedTracker {
     THIRD("0d969d30"),
     FOURTH("5ba8e579"),
     FIFTH("0fa25e44"),
-    SIXTH("0f416fab");
+    SIXTH("0f416fab"),
+    SEVENTH("f0529e2b");
 
     private final String commit;
 
@@ -102,20 +104,30 @@ public enum ReleasedTracker {
         JsonNode exchanges = Api.JSON.readTree(fixture("exchanges.json"));
         assertThat(exchanges).isNotEmpty();
         for (JsonNode exchange : exchanges) {
-            Api.Answer answer = tracker.api()
-                    .as(exchange.required("token").asString())
-                    .send(
-                            exchange.required("method").asString(),
-                            exchange.required("path").asString(),
-                            exchange.hasNonNull("body") ? exchange.get("body") : null)
-                    .is(exchange.required("status").asInt());
-            JsonNode released = exchange.required("response");
-            // A rollout has this field only in the first seconds after a tracker's start.
-            released.findParents("recovering").forEach(rollout -> ((ObjectNode) rollout).remove("recovering"));
-            JsonNode actual = answer.json();
-            removeAddedFields(actual, released);
-            assertThat(actual).as(answer.request()).isEqualTo(released);
+            // A tracker indexes its listings in the background after a start.
+            if (exchange.required("path").asString().startsWith("/api/v1/paths"))
+                await().atMost(Duration.ofSeconds(30))
+                        .pollDelay(Duration.ZERO)
+                        .dontCatchUncaughtExceptions()
+                        .untilAsserted(() -> assertRespondsAsReleased(tracker, exchange));
+            else assertRespondsAsReleased(tracker, exchange);
         }
+    }
+
+    private static void assertRespondsAsReleased(TestTracker tracker, JsonNode exchange) {
+        Api.Answer answer = tracker.api()
+                .as(exchange.required("token").asString())
+                .send(
+                        exchange.required("method").asString(),
+                        exchange.required("path").asString(),
+                        exchange.hasNonNull("body") ? exchange.get("body") : null)
+                .is(exchange.required("status").asInt());
+        JsonNode released = exchange.required("response");
+        // A rollout has this field only in the first seconds after a tracker's start.
+        released.findParents("recovering").forEach(rollout -> ((ObjectNode) rollout).remove("recovering"));
+        JsonNode actual = answer.json();
+        removeAddedFields(actual, released);
+        assertThat(actual).as(answer.request()).isEqualTo(released);
     }
 
     private static void removeAddedFields(JsonNode actual, JsonNode released) {

@@ -17,7 +17,8 @@ enum Release {
     THIRD("0d969d30"),
     FOURTH("5ba8e579"),
     FIFTH("0fa25e44"),
-    SIXTH("0f416fab");
+    SIXTH("0f416fab"),
+    SEVENTH("f0529e2b");
 
     /** Each test restores hundreds of files, so the archives stay open. */
     private static final Map<Release, ZipFile> OPEN_PEERS = new ConcurrentHashMap<>();

@@ -16,12 +16,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Today's agent serves the archives that a release wrote, while no other holder is online. See tests/compatibility/archives.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "FOURTH")
+@Releases(from = Release.FOURTH)
 class ReleasedArchivesTest {
     @TempDir
     Path folder;
@@ -33,7 +32,7 @@ class ReleasedArchivesTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "bob", "lucy", "nora", "otto");
     }
 
     @AfterEach

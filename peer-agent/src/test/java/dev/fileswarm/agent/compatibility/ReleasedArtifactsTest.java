@@ -20,13 +20,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** Today's agent uses the trees, downloads, subscriptions and gateway cache that a release stored. See tests/compatibility/artifacts.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "SECOND")
+@Releases(from = Release.SECOND)
 @Order(1) // among the longest classes, so it starts first
 class ReleasedArtifactsTest {
     private static final int CHUNK_BYTES = 256 * 1024;
@@ -41,7 +40,7 @@ class ReleasedArtifactsTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "bob", "dora", "finn", "gus");
     }
 
     @AfterEach

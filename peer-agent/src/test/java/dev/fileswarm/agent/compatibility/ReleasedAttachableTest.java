@@ -14,13 +14,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** Today's agent and sidecar use the attachable folder that a release wrote. See tests/compatibility/archives.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "FOURTH")
+@Releases(from = Release.FOURTH)
 class ReleasedAttachableTest {
     @TempDir
     Path folder;
@@ -32,7 +31,7 @@ class ReleasedAttachableTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "milo");
     }
 
     @AfterEach

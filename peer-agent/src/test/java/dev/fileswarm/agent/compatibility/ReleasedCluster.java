@@ -53,9 +53,10 @@ final class ReleasedCluster {
     /** To GET requests, by path. */
     private final Map<String, JsonNode> answers = new ConcurrentHashMap<>();
 
-    ReleasedCluster(Release release, Path folder) throws IOException, GeneralSecurityException {
+    /** Restores only the named peers, since all of them together have over a thousand files. */
+    ReleasedCluster(Release release, Path folder, String... peers) throws IOException, GeneralSecurityException {
         this.folder = folder;
-        ReleasedFiles.restore(release, folder);
+        ReleasedFiles.restore(release, folder, Set.of(peers));
         tracker = startTracker(release);
         replayAnswers(release);
     }
@@ -200,6 +201,7 @@ final class ReleasedCluster {
 
     /** Commands run in the peer's folder, as they did for the recording. */
     CommandLineRunner commandLine(String peer) {
+        assertThat(folder.resolve(peer)).as("a restored peer").exists();
         CommandLineRunner runner = new CommandLineRunner(folder.resolve(peer));
         variables.forEach(runner::with);
         return runner.with(

@@ -9,7 +9,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
@@ -44,13 +46,14 @@ final class ReleasedFiles {
         this.recording = release.read("recording.json");
     }
 
-    static void restore(Release release, Path folder) throws IOException {
-        new ReleasedFiles(release, folder).restore();
+    static void restore(Release release, Path folder, Set<String> peers) throws IOException {
+        new ReleasedFiles(release, folder).restore(name -> peers.contains(name.split("/", 2)[0]));
     }
 
-    private void restore() throws IOException {
+    private void restore(Predicate<String> isWanted) throws IOException {
         JsonNode attributes = recording.path("attributes"); // the first release's recording has only files and mtimes
         for (Map.Entry<String, JsonNode> entry : attributes.properties()) {
+            if (!isWanted.test(entry.getKey())) continue;
             Path path = folder.resolve(entry.getKey());
             JsonNode recorded = entry.getValue();
             if (recorded.has("target"))
@@ -59,9 +62,10 @@ final class ReleasedFiles {
             else if (!recorded.has("inode")) setMode(Files.createDirectory(path), recorded);
         }
         JsonNode files = recording.required("modifiedNanos");
-        for (String name : files.propertyNames())
+        List<String> names = files.propertyNames().stream().filter(isWanted).toList();
+        for (String name : names)
             restoreFile(name, attributes.path(name), files.get(name).asLong());
-        for (String name : files.propertyNames()) {
+        for (String name : names) {
             if (name.endsWith("identities")) translateIdentities(folder.resolve(name));
         }
     }

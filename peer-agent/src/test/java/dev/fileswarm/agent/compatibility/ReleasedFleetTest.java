@@ -28,14 +28,13 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Today's agent uses the private copies, grants, staged version and mirror records that a release stored. See tests/compatibility/fleet.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "THIRD")
+@Releases(from = Release.THIRD)
 @Order(1) // among the longest classes, so it starts first
 class ReleasedFleetTest {
     private static final String MIRRORED_PATH = "/acme/tiny/resolve/main/weights";
@@ -51,7 +50,7 @@ class ReleasedFleetTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "bob", "hana", "ivan", "jill", "kim");
         cluster.assign(release.responseTo("ivan", "/api/v1/assignments"));
     }
 

@@ -16,13 +16,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** Today's agent continues in the folders that a release pushed, downloaded and subscribed to. See tests/compatibility/folders.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "SIXTH")
+@Releases(from = Release.SIXTH)
 class ReleasedFoldersTest {
     private static final int CHUNK_BYTES = 256 * 1024;
 
@@ -36,7 +35,7 @@ class ReleasedFoldersTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "uma", "vic", "wes", "xena", "yuri", "zoe");
     }
 
     @AfterEach

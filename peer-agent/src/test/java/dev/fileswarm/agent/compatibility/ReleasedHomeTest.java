@@ -17,7 +17,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(Release.class)
+@Releases
 class ReleasedHomeTest {
     private static final List<String> UNFINISHED = List.of("failed.bin", "partial.bin", "paused.bin", "running.bin");
 
@@ -41,7 +40,7 @@ class ReleasedHomeTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "ann", "bob");
         tracker = cluster.tracker();
     }
 

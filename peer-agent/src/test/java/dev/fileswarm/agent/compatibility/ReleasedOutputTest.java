@@ -14,7 +14,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** In the same homes, commands print what the release printed, and end with the same status. Lines and JSON fields may be added. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "SECOND")
+@Releases(from = Release.SECOND)
 class ReleasedOutputTest {
     /** Whether these lines appear depends on timing. */
     private static final Set<String> PROGRESS_LINES = Set.of("progress", "hashing");
@@ -44,7 +43,7 @@ class ReleasedOutputTest {
 
     @Test
     void every_released_line_is_still_printed() throws Exception {
-        ReleasedCluster cluster = new ReleasedCluster(release, folder);
+        ReleasedCluster cluster = new ReleasedCluster(release, folder, "dora", "finn", "hana");
         try {
             cluster.startAgent("dora");
             cluster.startAgent("finn");

@@ -13,13 +13,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** Today's agent serves and applies the patch that a release made. See tests/compatibility/models.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "FIFTH")
+@Releases(from = Release.FIFTH)
 class ReleasedPatchTest {
     @TempDir
     Path folder;
@@ -31,7 +30,7 @@ class ReleasedPatchTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "pia", "quin");
     }
 
     @AfterEach

@@ -16,12 +16,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Today's supervisors and checks continue in the folders that a release's have left. See tests/compatibility/models.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "FIFTH")
+@Releases(from = Release.FIFTH)
 class ReleasedServersTest {
     /** The commands of the recording. */
     private static final String SERVER =
@@ -39,7 +38,7 @@ class ReleasedServersTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "pia", "quin", "ravi", "rita", "sam");
     }
 
     @AfterEach

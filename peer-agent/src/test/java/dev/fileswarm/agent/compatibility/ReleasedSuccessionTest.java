@@ -16,7 +16,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Today's agent follows the change of keys that a release signed, and keeps to one that it followed. See tests/compatibility/models.py. */
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
-@EnumSource(value = Release.class, from = "FIFTH")
+@Releases(from = Release.FIFTH)
 class ReleasedSuccessionTest {
     private static final String SUCCESSIONS = "/api/v1/peers/rita/successions";
 
@@ -39,7 +38,7 @@ class ReleasedSuccessionTest {
 
     @BeforeEach
     void restore() throws Exception {
-        cluster = new ReleasedCluster(release, folder);
+        cluster = new ReleasedCluster(release, folder, "rita", "sam", "tess");
     }
 
     @AfterEach

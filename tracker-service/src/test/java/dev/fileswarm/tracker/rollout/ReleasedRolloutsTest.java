@@ -3,17 +3,17 @@ package dev.fileswarm.tracker.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.ReleasedTracker;
+import dev.fileswarm.tracker.Releases;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class ReleasedRolloutsTest {
     @ParameterizedTest
-    @EnumSource(from = "SECOND")
+    @Releases(from = ReleasedTracker.SECOND)
     void the_sweeper_leaves_released_rollouts_as_they_are_and_a_halted_one_halted(
             ReleasedTracker release, @TempDir Path folder) throws IOException {
         try (EmbeddedStore store = EmbeddedStore.open(folder)) {

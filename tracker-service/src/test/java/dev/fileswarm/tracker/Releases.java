@@ -1,0 +1,30 @@
+package dev.fileswarm.tracker;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.AnnotationBasedArgumentsProvider;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.ArgumentsSource;
+import org.junit.jupiter.params.support.ParameterDeclarations;
+
+/** Supplies the newest release in the fast tier, and all releases in the slow one. */
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("releases")
+@ArgumentsSource(Releases.Provider.class)
+public @interface Releases {
+    ReleasedTracker from() default ReleasedTracker.FIRST;
+
+    final class Provider extends AnnotationBasedArgumentsProvider<Releases> {
+        @Override
+        protected Stream<Arguments> provideArguments(
+                ParameterDeclarations parameters, ExtensionContext context, Releases releases) {
+            boolean isFastTier = "!slow".equals(System.getProperty("fileswarm.test.tags"));
+            ReleasedTracker[] all = ReleasedTracker.values();
+            ReleasedTracker first = isFastTier ? all[all.length - 1] : releases.from();
+            return Stream.of(all).dropWhile(release -> release != first).map(Arguments::of);
+        }
+    }
+}
