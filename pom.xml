@@ -90,7 +90,8 @@
             junit.jupiter.execution.timeout.mode=disabled_on_debug
             junit.jupiter.execution.timeout.threaddump.enabled=true
         </test.junit.parameters>
-        <test.jvm.options>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED --add-opens=java.base/sun.nio.fs=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.options>
+        <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
+        <test.jvm.options>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED --add-opens=java.base/sun.nio.fs=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto "-Djava.io.tmpdir=${test.tmpdir}"</test.jvm.options>
         <!-- Prints only failures and totals; false adds stack traces and a line for each class. Logs are in target/*-reports. -->
         <test.quiet>true</test.quiet>
         <test.compiler.options/>
@@ -303,8 +304,10 @@
                         <compilerArgs>
                             <arg>-Xlint:all,-processing,-serial,-this-escape,-classfile,-path</arg>
                             <arg>-Werror</arg>
-                            <!-- javac runs in a JVM of its own, too briefly for C2 to pay off. -->
+                            <!-- javac runs in a JVM of its own, too briefly for C2 or a concurrent collector to pay off. -->
                             <arg>-J-XX:TieredStopAtLevel=1</arg>
+                            <arg>-J-XX:+UseSerialGC</arg>
+                            <arg>-J-XX:MetaspaceSize=256m</arg>
                         </compilerArgs>
                     </configuration>
                 </plugin>
@@ -329,6 +332,7 @@
                         </environmentVariables>
                         <systemPropertyVariables>
                             <fileswarm.test.long>${test.long}</fileswarm.test.long>
+                            <fileswarm.test.tags>${test.tags}</fileswarm.test.tags>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>
@@ -550,11 +554,11 @@
                 </plugins>
             </build>
         </profile>
-        <!-- The tests that `mvn verify` leaves out. -->
+        <!-- The tests that `mvn verify` leaves out, and those that it runs with only the newest release. -->
         <profile>
             <id>slow</id>
             <properties>
-                <test.tags>slow</test.tags>
+                <test.tags>slow | releases</test.tags>
             </properties>
         </profile>
         <!-- Both tiers. A test that -Dtest or -Dit.test names also runs whatever its tier. -->

@@ -32,7 +32,8 @@ class DocumentationLinksTest {
         try (Stream<Path> shallow = Files.walk(ROOT, 2);
                 Stream<Path> tests = Files.walk(ROOT.resolve("tests"), 2);
                 Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.of(shallow, tests, docs).flatMap(files -> files)
+            return Stream.of(shallow, tests, docs)
+                    .flatMap(files -> files)
                     .filter(file -> file.toString().endsWith(".md"))
                     .distinct()
                     .sorted()

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every line that commands print with {@code --json} is as docs/reference/json.md shows it. */
+@Tag("slow")
 class JsonPageTest {
 
     @TempDir

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** What a publisher with snapshots and a subscriber read and write for a model of 16 shards, as the kernel counts it. */
 @Tag("slow")
@@ -22,7 +25,15 @@ class DiskTrafficTest {
     private static final int SHARDS = 16;
     private static final int SHARD_BYTES = (16 << 20) + 777;
 
-    @TempDir
+    /** The kernel counts no writes to tmpfs, which may hold the temporary folder. */
+    static final class OnDisk implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context) throws IOException {
+            return Files.createTempDirectory(Path.of("target").toAbsolutePath(), "disk");
+        }
+    }
+
+    @TempDir(factory = OnDisk.class)
     Path folder;
 
     private final Random random = new Random(1);

@@ -25,6 +25,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -221,6 +222,7 @@ class ProblemsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_store_that_is_away_is_said_to_be_and_the_tracker_is_not_ready(@TempDir Path folder) {
         EmbeddedStore store = EmbeddedStore.open(folder);
         String uri = store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=3000";

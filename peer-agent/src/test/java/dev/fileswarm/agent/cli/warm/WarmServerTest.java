@@ -38,6 +38,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A real client and server, around a command that each test supplies. {@link CommandLineRunner} runs the real commands warm. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(60)
+@Tag("slow")
 class WarmServerTest {
     private interface Body {
         int run(Surroundings surroundings) throws Exception;

@@ -30,6 +30,7 @@ import okhttp3.tls.HandshakeCertificates;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hub's client against a stand-in, with its delays recorded instead of waited for. */
 @Timeout(30)
+@Tag("slow")
 class HubClientTest {
     private static final HubSource SOURCE = HubSource.parse("hf://org/model");
     private static final String WEIGHTS = "0123456789";
