@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the example's callback against a real agent, from a stand-in for the Trainer. */
 @Tag("slow")
 class TrainerCallbackTest {
-    private static final Path TRAINER = Fileswarm.CHECKOUT.resolve("tests/end-to-end/src/test/resources/stand_in_trainer.py");
+    private static final Path TRAINER =
+            Fileswarm.CHECKOUT.resolve("tests/end-to-end/src/test/resources/stand_in_trainer.py");
     private static final String WEIGHTS = "pytorch_model.bin";
 
     @TempDir
