@@ -112,6 +112,22 @@ def send_tree(publisher: Machine, receiver: Machine) -> None:
     expect(current, second, "a rollback")
 
 
+def return_part(current: Machine, earlier: Machine) -> None:
+    """The earlier release serves single blocks, and then gets a large file back from a machine that has only a part."""
+    name = f"part-{earlier.name}"
+    reference, source = f"{earlier.name}/{name}", earlier.folder / name
+    files = {file: random.Random(name + file).randbytes(2 << 20 if file in "bc" else 100) for file in "abcd"}
+    source.mkdir()
+    for file, data in files.items():
+        (source / file).write_bytes(data)
+    earlier.run("push", name, name)
+    current.run("get", reference, "--include", "b", "--include", "d", *GIVE_UP)
+    require((current.folder / name / "d").read_bytes() == files["d"], f"the small file of {reference} differs")
+    shutil.rmtree(source)
+    earlier.run("get", reference, "--include", "b", "-o", "returned", *GIVE_UP)
+    require((earlier.folder / "returned/b").read_bytes() == files["b"], f"the large file of {reference} differs")
+
+
 def send_step(publisher: Machine, receiver: Machine) -> str:
     """The receiver updates to a version that names a patch, and applies the patch if it can. Returns the artifact."""
     name = f"step-{publisher.name}-to-{receiver.name}"
@@ -289,6 +305,8 @@ def exchange(current: Machine, released: Machine, tracker: Release) -> list[str]
             exchanged.append(kind)
     if tracker.has_artifacts and released.release.has_artifacts:
         exchange_steps(current, released)
+        if tracker is current.release:
+            return_part(current, released)
         look_up_beside(current, released)
     if not tracker.has_readers:
         refuse_readers(current)

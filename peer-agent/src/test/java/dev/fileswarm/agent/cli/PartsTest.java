@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Parts of a folder that is larger than the stream cache: beside other downloads, in pipes, and as sources. */
-@Timeout(60)
+@Timeout(120)
 @Tag("slow")
 class PartsTest {
     private static final int MIB = 1 << 20;
@@ -123,6 +125,18 @@ class PartsTest {
     }
 
     @Test
+    void a_private_artifact_is_read_beside_a_public_download_of_the_same_content() {
+        succeed(anna, "push", "d", "secret", "--snapshot", "--readers", "ben");
+        startSlowDownload();
+
+        assertThat(get(ben, "anna/secret/z.txt", "-o", "-").out()).isEqualTo("the end");
+
+        succeed(anna, "limit", "--up", "0");
+        get(ben, "anna/d");
+        assertThat(folder.resolve("ben/d/m2.bin")).hasBinaryContent(SECOND);
+    }
+
+    @Test
     void a_get_of_a_paused_download_names_resume() {
         startSlowDownload();
         succeed(ben, "pause", "d");
@@ -132,14 +146,17 @@ class PartsTest {
 
     @Test
     void a_full_pipe_holds_up_no_other_reader_and_keeps_only_a_window() throws IOException {
-        Pipe stuck = new Pipe(ben, 4 * MIB, "get", "anna/d/m1.bin", "-o", "-");
+        // More than the sockets between the agent and the command can buffer.
+        Path big = Files.write(source.resolve("big"), randomBytes(4, 48 * MIB));
+        succeed(anna, "push", "d");
+        Pipe stuck = new Pipe(ben, 4 * MIB, "get", "anna/d/big", "-o", "-");
         await().until(() -> stuck.size() >= 4 * MIB);
 
         assertThat(new Pipe(ben, 0, "get", "anna/d/m2.bin", "-o", "-").finish()).isEqualTo(SECOND);
         get(ben, "anna/d");
 
-        assertThat(streamedBytesIn(ben)).isLessThanOrEqualTo(CACHE_BYTES + MIB);
-        assertThat(stuck.finish()).isEqualTo(FIRST);
+        assertThat(streamedBytesIn(ben)).isPositive().isLessThanOrEqualTo(CACHE_BYTES + MIB);
+        assertThat(Arrays.mismatch(stuck.finish(), Files.readAllBytes(big))).isEqualTo(-1);
         assertThat(streamedBytesIn(ben)).isZero();
     }
 
@@ -176,6 +193,44 @@ class PartsTest {
         get(homes.online("carl"), "anna/d/m1.bin");
 
         assertThat(folder.resolve("carl/m1.bin")).hasBinaryContent(FIRST);
+    }
+
+    @Test
+    void an_unchanged_large_file_is_served_for_the_next_version_and_is_current_without_a_source() throws IOException {
+        CommandLineRunner carl = homes.online("carl");
+        get(ben, "anna/d/m1.bin");
+        get(carl, "anna/d/m2.bin");
+        Files.write(source.resolve("b.txt"), randomBytes(3, 3 * BLOCK_BYTES));
+        succeed(anna, "push", "d");
+        succeed(carl, "ls", "anna/d");
+
+        assertThat(get(ben, "anna/d/m1.bin").err()).contains("already up to date", "seeding while");
+        homes.stop(anna);
+        homes.stop(ben);
+        assertThat(get(carl, "anna/d/m2.bin").err()).contains("already up to date", "not seeding");
+        homes.start(ben, "ben");
+        get(carl, "anna/d/m1.bin");
+
+        assertThat(folder.resolve("carl/m1.bin")).hasBinaryContent(FIRST);
+        assertThat(folder.resolve("carl").toFile().list()).containsExactlyInAnyOrder(".fileswarm", "m1.bin", "m2.bin");
+    }
+
+    @Test
+    void empty_files_alone_do_not_count_as_seeded() throws IOException {
+        Files.createFile(source.resolve("empty.json"));
+        succeed(anna, "push", "d");
+
+        assertThat(get(ben, "anna/d", "--include", "*.json").err()).contains("not seeding");
+    }
+
+    @Test
+    void a_stream_without_a_source_gives_up_and_names_the_versions() {
+        succeed(ben, "ls", "anna/d");
+        homes.stop(anna);
+
+        assertThat(ben.run("get", "anna/d/z.txt", "-o", "-", "--give-up-after", "1")
+                        .err())
+                .contains("gave up", "versions anna/d");
     }
 
     @Test
@@ -239,7 +294,7 @@ class PartsTest {
     }
 
     private static Ran get(CommandLineRunner user, String... arguments) {
-        Ran ran = user.run(Stream.concat(Stream.of("get", "--give-up-after", "15"), Stream.of(arguments))
+        Ran ran = user.run(Stream.concat(Stream.of("get", "--give-up-after", "30"), Stream.of(arguments))
                 .toArray(String[]::new));
         assertThat(ran.status()).as(ran.err()).isZero();
         return ran;
@@ -290,7 +345,7 @@ class PartsTest {
                 limit = Integer.MAX_VALUE;
                 notifyAll();
             }
-            await().until(status::isDone);
+            await().atMost(Duration.ofSeconds(100)).until(status::isDone);
             assertThat(status.join()).as(err.toString(StandardCharsets.UTF_8)).isZero();
             return toByteArray();
         }

@@ -38,7 +38,7 @@ class TcpLanesTest extends LaneFixture {
         }
         follow(heldUp, 8);
 
-        List<Integer> requests = requestAll(heldUp);
+        List<Integer> requests = requestAll();
         heldUp.letThrough.release(CHUNKS);
 
         assertAllArrive(heldUp, requests);
@@ -50,7 +50,7 @@ class TcpLanesTest extends LaneFixture {
     @Test
     void aSurplusLaneAnswersItsRequestsBeforeItEnds() throws Exception {
         follow(heldUp, 2);
-        List<Integer> requests = requestAll(heldUp);
+        List<Integer> requests = requestAll();
 
         link.resizeLanes(0);
         heldUp.letThrough.release(CHUNKS);
@@ -80,14 +80,14 @@ class TcpLanesTest extends LaneFixture {
         assertThat(follower.next()).isEqualTo("busy " + stalled);
         awaitNoLanes();
         heldUp.letThrough.release(2);
-        assertThat(fetch(heldUp, 0)).isEqualTo(bytesOf(heldUp, 0));
+        assertThat(fetch(0)).isEqualTo(bytesOf(heldUp, 0));
     }
 
     @Test
     void lanesUseTheAgentsBandwidthLimits() throws Exception {
         follow(source, 2);
 
-        assertAllArrive(source, requestAll(source));
+        assertAllArrive(source, requestAll());
 
         assertThat(holder.traffic.up().totalBytes()).isGreaterThan(source.bytes.length);
         assertThat(receiver.traffic.down().totalBytes()).isGreaterThan(source.bytes.length);
@@ -97,8 +97,8 @@ class TcpLanesTest extends LaneFixture {
     void underAnUploadLimitLanesEndWhenASecondPeerIsServed() throws Exception {
         holder.traffic.up().limitBytesPerSecond(1L << 30);
         follow(source, 2);
-        fetch(source, 0);
-        fetch(source, 1);
+        fetch(0);
+        fetch(1);
         assertThat(holder.pool.uploads().getFirst().carried().tcpLanes()).isEqualTo(2);
 
         RemotePeer second = peer("second").connect(holder);
@@ -129,13 +129,13 @@ class TcpLanesTest extends LaneFixture {
         receiver.openLanes(holder, lanes);
     }
 
-    private byte[] fetch(MemorySource content, int chunk) throws InterruptedException {
+    private byte[] fetch(int chunk) throws InterruptedException {
         int request = link.request(follower, chunk(chunk));
         assertThat(follower.next()).isEqualTo("blocks " + request);
         return follower.data.remove(request).toByteArray();
     }
 
-    private List<Integer> requestAll(MemorySource content) {
+    private List<Integer> requestAll() {
         return IntStream.range(0, CHUNKS)
                 .mapToObj(index -> link.request(follower, chunk(index)))
                 .toList();

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 record BodyTransfer(Transfers transfers, PartFile part, BodyPlan plan, FetchOptions options, JobControl job) {
     private static final Logger log = LoggerFactory.getLogger(BodyTransfer.class);
-    private static final Duration EDGE_PATIENCE = Duration.ofSeconds(2);
+    static final Duration EDGE_PATIENCE = Duration.ofSeconds(2);
 
     /** Copies what this machine has. Returns the bytes that went into sparse chunks, which the part file does not count. */
     long fillLocally(ReuseMap local, PathFilter written, HashProgress progress)

@@ -56,6 +56,12 @@ final class FileProgress {
         return emptyFiles + withinChunks + acrossChunks;
     }
 
+    /** The files that a holder of these chunks serves. Empty files alone do not count, unless there are no others. */
+    long countServed(ChunkSet held) {
+        long complete = countComplete(held);
+        return complete == emptyFiles && complete < total ? 0 : complete;
+    }
+
     /** Wraps a listener so that the progress events of the body also count files. */
     AgentListener addTo(AgentListener listener, PartFile body) {
         return addTo(listener, () -> countComplete(body.held()));

@@ -74,6 +74,8 @@ public final class StreamDownloads {
             FetchReport report = new StreamCopy(request, spans, tar == null ? out : tar).run(readers, counting);
             if (tar != null) tar.finish();
             return report.ofTree(Path.of("-"), download.report(files, index));
+        } catch (AgentException e) {
+            throw requested.explain(e);
         } catch (InvalidIndexException e) {
             throw TreeProblems.of(e, requested.tree().reference());
         }

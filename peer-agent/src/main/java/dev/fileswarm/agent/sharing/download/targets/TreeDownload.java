@@ -106,6 +106,16 @@ record TreeDownload(ContentId body, TreeRequest tree, FetchOptions options, Tree
         }
     }
 
+    /** Gives the lack of a source the advice that fits a version. */
+    AgentException explain(AgentException failure) {
+        if (!failure.is(ErrorCode.NO_SOURCE)) return failure;
+        return ErrorCode.NO_SOURCE.exception(
+                String.valueOf(failure.getMessage()),
+                Advice.of(
+                                "its publisher may be offline, or have overwritten a version that was pushed without --snapshot; see which are online: ")
+                        .command("versions " + tree.artifact()));
+    }
+
     TreeReport report(FileProgress files, TreeIndex index) {
         return new TreeReport(tree.id(), tree.reference(), files.total(), filter.bytesOf(index));
     }

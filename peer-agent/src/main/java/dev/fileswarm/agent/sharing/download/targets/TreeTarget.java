@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.Manifest;
-import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SafeFileName;
@@ -10,12 +9,12 @@ import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
+import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
-import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
@@ -42,6 +41,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A folder, or the single file of an artifact. The index is fetched first. The body then goes into a staging folder, from this
@@ -49,7 +50,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TreeTarget implements JobTarget {
+    private static final Logger log = LoggerFactory.getLogger(TreeTarget.class);
+
     private final FetchRequest.Tree request;
+    private final JobTargets targets;
     private final UnfinishedFiles unfinished;
     private final Transfers transfers;
     private final DiskReserve diskReserve;
@@ -62,6 +66,7 @@ final class TreeTarget implements JobTarget {
 
     TreeTarget(FetchRequest.Tree request, JobTargets targets) {
         this.request = request;
+        this.targets = targets;
         this.unfinished = targets.unfinished();
         this.transfers = targets.transfers();
         this.diskReserve = targets.diskReserve();
@@ -117,9 +122,10 @@ final class TreeTarget implements JobTarget {
                     indexes.cutListOf(download),
                     update.needed(),
                     update.history().event());
-            JobResult result = update.isUpToDate()
-                    ? adopt(update.download(), arrival, update, job, listener)
-                    : transfer(update.download(), arrival, update, base, job, listener);
+            JobResult result;
+            if (!update.isUpToDate()) result = transfer(update.download(), arrival, update, base, job, listener);
+            else if (update.isPartWorthRenewing()) result = renew(arrival, update, job, listener);
+            else result = adopt(update.download(), arrival, update, job, listener);
             if (result.isFinished()) update.reportEdits(listener);
             return result;
         } catch (InvalidIndexException e) {
@@ -127,7 +133,7 @@ final class TreeTarget implements JobTarget {
             job.opened(0); // nothing is left to resume
             throw TreeProblems.of(e, download.tree().reference());
         } catch (AgentException e) {
-            throw e.is(ErrorCode.NO_SOURCE) ? unavailable(e, download) : e;
+            throw download.explain(e);
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         } catch (FileSystemException e) {
@@ -137,12 +143,31 @@ final class TreeTarget implements JobTarget {
         }
     }
 
-    private static AgentException unavailable(AgentException noSource, TreeDownload download) {
-        return ErrorCode.NO_SOURCE.exception(
-                String.valueOf(noSource.getMessage()),
-                Advice.of(
-                                "its publisher may be offline, or have overwritten a version that was pushed without --snapshot; see which are online: ")
-                        .command("versions " + download.tree().artifact()));
+    /** Serves an unchanged part for its new version. That takes the manifest and the edges, for which the user should not wait long. */
+    private JobResult renew(TreeSeeder.Arrival arrival, TreeUpdate update, JobControl job, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        FetchOptions brief = FetchOptions.of(
+                request.options().from(),
+                BodyTransfer.EDGE_PATIENCE.toSeconds(),
+                request.options().transport());
+        TreeTarget impatient = new TreeTarget(
+                new FetchRequest.Tree(request.content(), request.tree(), request.destination(), brief), targets);
+        try {
+            JobResult result = impatient.transfer(update.download(), arrival, update, Optional.empty(), job, listener);
+            noteUpToDate(listener);
+            return result;
+        } catch (AgentException | StoreException e) {
+            log.info(
+                    "{} is not served as {}: {}",
+                    request.target(),
+                    request.tree().reference(),
+                    e.getMessage());
+            return adopt(update.download(), arrival, update, job, listener);
+        }
+    }
+
+    private void noteUpToDate(AgentListener listener) {
+        listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
     }
 
     private JobResult adopt(
@@ -157,7 +182,7 @@ final class TreeTarget implements JobTarget {
         boolean isRecorded = arrival.present().selectsAll()
                 && seeder.adopt(arrival, hashing(job, listener).as(StepProgress.CHECKING));
         if (!isRecorded) update.history().recordUnchanged(arrival.indexFile(), arrival.present());
-        listener.on(new AgentEvent.Note(request.target() + " is already up to date"));
+        noteUpToDate(listener);
         TreeIndex index = arrival.index();
         ChunkSet chunks = download.filter().chunksOf(index);
         FetchReport report = FetchReport.alreadyThere(request, chunks.size(), null);
@@ -311,7 +336,7 @@ final class TreeTarget implements JobTarget {
     }
 
     private JobResult delivered(FetchReport ofBody, TreeDownload download, FileProgress files, TreeIndex index) {
-        long servedFiles = files.countComplete(transfers.library().held(request.scopedContent()));
+        long servedFiles = files.countServed(transfers.library().held(request.scopedContent()));
         TreeReport tree = download.report(files, index).serving(servedFiles);
         // The body has padding, and of a part it has the neighbours' bytes.
         FetchReport report = ofBody.withSavings(

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.download.targets;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.content.tree.staging.KeptFiles;
@@ -141,6 +142,14 @@ final class TreeUpdate implements AutoCloseable {
     /** Whether nothing has to be written. */
     boolean isUpToDate() {
         return isUpToDate;
+    }
+
+    /** Whether the target is a part with a large file, which it has from another version. */
+    boolean isPartWorthRenewing() {
+        return plan != null
+                && !history.isCurrent()
+                && !download.filter().selectsAll()
+                && needed().filesOf(index).anyMatch(TreeEntry.File::isLarge);
     }
 
     @Nullable
