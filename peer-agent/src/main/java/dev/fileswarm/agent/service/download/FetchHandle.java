@@ -52,6 +52,11 @@ public final class FetchHandle<T> {
     /** Cancels the fetch, and waits until it has stopped writing, even if the caller is interrupted. */
     public void cancelAndWait() {
         cancel();
+        awaitEnd();
+    }
+
+    /** Waits for the end without passing on an interrupt of the caller. {@link #await} then returns at once. */
+    public void awaitEnd() {
         boolean isInterrupted = false;
         while (thread.isAlive()) {
             try {

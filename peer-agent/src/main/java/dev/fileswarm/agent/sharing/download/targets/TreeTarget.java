@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
+import dev.fileswarm.agent.service.download.FetchHandle;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -311,7 +312,7 @@ final class TreeTarget implements JobTarget {
             Optional<PatchFile> patch,
             JobControl job,
             AgentListener listener)
-            throws IOException, InterruptedException {
+            throws AgentException, IOException, InterruptedException {
         PartFile part = body.part();
         ChunkSet verified = body.verified();
         StagedTree staged = (StagedTree) part.data();
@@ -326,13 +327,13 @@ final class TreeTarget implements JobTarget {
         listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
         update.history().beginUpdate(arrival.indexFile());
         part.finish(request.destination().force(), verified);
-        // The tree is in place, so it gets its record even if the download was cancelled during the sync.
-        boolean wasInterrupted = Thread.interrupted();
-        try {
+        // The tree is in place, so it gets its record even if the download is cancelled now. Pruning depends on it.
+        FetchHandle<Boolean> seeding = FetchHandle.start(request.fileName(), _ -> {}, _ -> {
             seeder.seed(arrival, staged, body.plan().edges().filter(verified::contains), manifest, patch);
-        } finally {
-            if (wasInterrupted) Thread.currentThread().interrupt();
-        }
+            return true;
+        });
+        seeding.awaitEnd();
+        seeding.await();
     }
 
     private JobResult delivered(FetchReport ofBody, TreeDownload download, FileProgress files, TreeIndex index) {
