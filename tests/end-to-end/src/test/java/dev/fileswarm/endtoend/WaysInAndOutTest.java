@@ -101,13 +101,14 @@ class WaysInAndOutTest {
     @MethodSource("cases")
     void every_way_out_gives_what_went_in(In in, int seed) throws Exception {
         wayIn = in;
-        random = new Random(100L * seed + in.ordinal());
-        owner = "ways-" + seed + "-" + in.ordinal();
+        int number = List.of(In.values()).indexOf(in);
+        random = new Random(100L * seed + number);
+        owner = "ways-" + seed + "-" + number;
         artifact = owner + "/ways";
         source = network.folder("source");
         Fileswarm publisher = registered(owner);
         network.peer(owner);
-        List<Reader> readers = startReaders(seed + in.ordinal());
+        List<Reader> readers = startReaders(seed + number);
 
         publish(publisher, readers);
 
