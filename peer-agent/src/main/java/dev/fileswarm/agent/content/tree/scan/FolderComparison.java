@@ -7,17 +7,16 @@ import dev.fileswarm.agent.content.hash.ParallelTasks;
 import dev.fileswarm.agent.content.hash.ProgressCounter;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.Volume;
-import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.compare.DiskEntry;
+import dev.fileswarm.agent.content.tree.compare.FolderComparer;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +27,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /** Compares a folder with a tree by hashing it. Times are ignored, and so are modes that the mount has fixed. */
 public final class FolderComparison {
@@ -40,21 +39,20 @@ public final class FolderComparison {
 
     private final Source source;
     private final Volume volume;
-    private final ScanOptions options;
+    private final FolderComparer comparer;
     private final ProgressCounter progress;
     private final Consumer<Difference> listener;
     private final Queue<Difference> found = new ConcurrentLinkedQueue<>();
     private final List<TreeEntry.File> toHash = new ArrayList<>();
-
-    /** The latest folder of the tree that is not a folder on disk. Nothing below it is looked at, so no link is followed. */
-    private @Nullable String absentFolder;
 
     private FolderComparison(
             Source source, ScanOptions options, ProgressCounter progress, Consumer<Difference> listener) {
         this.source = source;
         this.volume =
                 new Volume(source.isFolder() ? source.root() : source.root().resolveSibling("."));
-        this.options = options;
+        Function<TreeEntry, Path> locations = entry -> source.locate(entry.path());
+        if (options.links() == LinkPolicy.FOLLOW) locations = locations.andThen(FolderComparer::followed);
+        this.comparer = new FolderComparer(locations, FolderComparer.Identities.NONE, (_, _) -> Optional.empty());
         this.progress = progress;
         this.listener = listener;
     }
@@ -113,27 +111,24 @@ public final class FolderComparison {
     }
 
     private void inspect(TreeEntry entry) throws ScanException {
-        boolean isParentAbsent = absentFolder != null && TreePaths.isBelow(entry.path(), absentFolder);
-        Optional<FileStatus> status = isParentAbsent ? Optional.empty() : statusOf(entry);
-        if (status.isEmpty() || status.get().kind() != ListedEntry.of(entry).kind()) {
-            report(entry, status.isEmpty() ? Difference.Kind.MISSING : Difference.Kind.KIND);
-            if (entry instanceof TreeEntry.Folder && !isParentAbsent) absentFolder = entry.path();
-            if (entry instanceof TreeEntry.File file) progress.add(file.sizeBytes());
-        } else if (entry instanceof TreeEntry.File file) {
-            inspectFile(file, status.get());
-        } else if (entry instanceof TreeEntry.Link link && !targetOf(link).equals(link.target())) {
-            report(link, Difference.Kind.LINK_TARGET);
+        try {
+            Optional<Difference.Kind> difference = differenceAt(entry, comparer.next(entry));
+            difference.ifPresent(kind -> report(entry, kind));
+            if (!(entry instanceof TreeEntry.File file)) return;
+            if (difference.isEmpty() && file.sizeBytes() > 0) toHash.add(file);
+            else progress.add(file.sizeBytes());
+        } catch (IOException e) {
+            throw ScanException.readFailed(source.locate(entry.path()), e);
         }
     }
 
-    private void inspectFile(TreeEntry.File file, FileStatus status) {
-        if (status.isExecutable() != file.isExecutable() && !volume.hasFixedModes()) report(file, Difference.Kind.MODE);
-        if (status.identity().sizeBytes() != file.sizeBytes()) {
-            report(file, Difference.Kind.CONTENT);
-            progress.add(file.sizeBytes());
-        } else if (file.sizeBytes() > 0) {
-            toHash.add(file);
-        }
+    /** Reports another mode, and returns a difference that makes hashing needless. */
+    private Optional<Difference.Kind> differenceAt(TreeEntry entry, DiskEntry disk) throws IOException {
+        if (!disk.exists()) return Optional.of(Difference.Kind.MISSING);
+        if (disk.status().kind() != ListedEntry.of(entry).kind()) return Optional.of(Difference.Kind.KIND);
+        if (!disk.hasModeOf(entry) && !volume.hasFixedModes()) report(entry, Difference.Kind.MODE);
+        if (disk.looksLike(entry)) return Optional.empty();
+        return Optional.of(disk.isFile() ? Difference.Kind.CONTENT : Difference.Kind.LINK_TARGET);
     }
 
     private void hashFiles() throws IOException, InterruptedException {
@@ -177,26 +172,6 @@ public final class FolderComparison {
 
     private void compareContent(TreeEntry.File file, ContentId actual) {
         if (!actual.equals(file.content())) report(file, Difference.Kind.CONTENT);
-    }
-
-    private Optional<FileStatus> statusOf(TreeEntry entry) throws ScanException {
-        Path location = source.locate(entry.path());
-        try {
-            return Optional.of(FileStatus.of(location, options.linkOptions()));
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
-        } catch (IOException e) {
-            throw ScanException.readFailed(location, e);
-        }
-    }
-
-    private String targetOf(TreeEntry.Link link) throws ScanException {
-        Path location = source.locate(link.path());
-        try {
-            return Files.readSymbolicLink(location).toString();
-        } catch (IOException e) {
-            throw ScanException.readFailed(location, e);
-        }
     }
 
     private void report(TreeEntry entry, Difference.Kind kind) {

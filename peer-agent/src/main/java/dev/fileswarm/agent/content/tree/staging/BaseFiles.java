@@ -8,20 +8,20 @@ import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
-import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.PathFilter;
-import dev.fileswarm.agent.content.tree.ThreeWay;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.compare.FolderComparer;
+import dev.fileswarm.protocol.content.ContentId;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,33 +76,37 @@ public record BaseFiles(
                 : Optional.empty();
     }
 
-    /** Returns the entry if it is a file that still has its recorded identity. */
-    TreeEntry.@Nullable File vouchedFor(@Nullable TreeEntry entry, FileStatus status) throws IOException {
-        return entry instanceof TreeEntry.File file && identityOf(file).equals(Optional.of(status.identity()))
-                ? file
-                : null;
+    /** Whether a file still has its recorded identity. */
+    boolean vouchesFor(TreeEntry.File file, FileIdentity found) throws IOException {
+        return identityOf(file).equals(Optional.of(found));
+    }
+
+    /** Compares a folder with this base. */
+    public FolderComparer comparerAt(Path root) {
+        return new FolderComparer(
+                entry -> BodyRange.locate(index, root, entry),
+                this::vouchesFor,
+                FolderComparer.Hasher.reporting(HashProgress.NONE));
     }
 
     /** Finds the files and links of the base that a folder has changed or removed. */
     public void findEdits(Path root, boolean followsLinks, TreeChanges.Builder edits)
             throws IOException, InterruptedException {
         Volume volume = new Volume(index.isSingleFile() ? root.resolveSibling(".") : root);
-        for (TreeEntry entry : entries()) {
-            if (entry instanceof TreeEntry.Folder || Bytecode.isCache(entry)) continue;
-            Path path = BodyRange.locate(index, root, entry);
-            if (followsLinks && Files.exists(path)) path = path.toRealPath();
-            FileStatus status = FileStatus.find(path).orElse(null);
-            if (status == null) edits.removed().add(entry.path());
-            else if (isEdited(entry, path, status, volume)) edits.changed().add(entry.path());
-        }
+        Function<TreeEntry, Path> locations = entry -> BodyRange.locate(index, root, entry);
+        if (followsLinks) locations = locations.andThen(FolderComparer::followed);
+        new FolderComparer(locations, this::vouchesFor, BaseFiles::hashIfSmall).walk(entries(), (entry, found) -> {
+            if (entry instanceof TreeEntry.Folder || Bytecode.isCache(entry)) return;
+            if (!found.exists()) edits.removed().add(entry.path());
+            else if (!found.hasContentOf(entry) || (!found.hasModeOf(entry) && !volume.hasFixedModes()))
+                edits.changed().add(entry.path());
+        });
     }
 
-    private boolean isEdited(TreeEntry entry, Path path, FileStatus status, Volume volume)
+    private static Optional<ContentId> hashIfSmall(Path file, FileIdentity identity)
             throws IOException, InterruptedException {
-        TargetEntry found = new TargetEntry(path, status, vouchedFor(entry, status), HashProgress.NONE);
-        return (found.recorded() == null && status.identity().sizeBytes() > MAX_STATUS_HASH_BYTES)
-                || ThreeWay.of(new EntryPair(entry, entry), found::hasContentOf) == ThreeWay.LOCAL
-                || (!found.hasModeOf(entry) && !volume.hasFixedModes());
+        if (identity.sizeBytes() > MAX_STATUS_HASH_BYTES) return Optional.empty();
+        return FolderComparer.Hasher.reporting(HashProgress.NONE).idOf(file, identity);
     }
 
     @Override

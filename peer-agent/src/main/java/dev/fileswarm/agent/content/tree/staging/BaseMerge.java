@@ -1,12 +1,9 @@
 package dev.fileswarm.agent.content.tree.staging;
 
-import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.MerkleTree;
-import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
-import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.IndexWriter;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeDiff;
@@ -14,6 +11,8 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.compare.DiskEntry;
+import dev.fileswarm.agent.content.tree.compare.FolderComparer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,15 +41,12 @@ public final class BaseMerge {
     /** The same for an update that was cut short, of which only the changes that are on disk count. */
     public static boolean afterInterruption(BaseFiles base, BaseFiles part, Path root, TreeMetadata into)
             throws IOException, InterruptedException {
-        return merge(base, part, pair -> pair.isUnchanged() || isOnDisk(base, pair, root), into);
+        FolderComparer disk = base.comparerAt(root);
+        return merge(base, part, pair -> pair.isUnchanged() || hasArrived(pair, disk.peek(pair)), into);
     }
 
-    private static boolean isOnDisk(BaseFiles base, EntryPair pair, Path root)
-            throws IOException, InterruptedException {
-        Path path = BodyRange.locate(base.index(), root, pair.any());
-        FileStatus status = FileStatus.find(path).orElse(null);
-        if (status == null) return pair.next() == null;
-        TargetEntry found = new TargetEntry(path, status, base.vouchedFor(pair.former(), status), HashProgress.NONE);
+    private static boolean hasArrived(EntryPair pair, DiskEntry found) throws IOException, InterruptedException {
+        if (!found.exists()) return pair.next() == null;
         return found.hasContentOf(pair.next()) && (found.hasModeOf(pair.any()) || !found.hasContentOf(pair.former()));
     }
 

@@ -10,13 +10,14 @@ import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
-import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.compare.DiskEntry;
+import dev.fileswarm.agent.content.tree.compare.FolderComparer;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlanner.Step;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,34 +97,30 @@ public final class UpdatePlan {
 
     private void examine(ProgressCounter progress) throws IOException, InterruptedException {
         UpdatePlanner planner = new UpdatePlanner(filter, target, former, rules);
-        Walk walk = new Walk();
+        FolderComparer comparer = comparer((_, _) -> progress.add(0));
         Map<String, Integer> deletedFolders = new HashMap<>();
         Volume volume = new Volume(index.isSingleFile() ? target.resolveSibling(".") : target);
         for (EntryPair pair : pairs()) {
-            Path path = locate(pair);
-            FileStatus status = walk.statusOf(pair, path);
-            TargetEntry found = status == null
-                    ? null
-                    : new TargetEntry(path, status, recorded(pair, status), (_, _) -> progress.add(0));
-            Step step = planner.decide(pair, path, found);
-            stamps[steps.size()] = stampOf(status);
+            DiskEntry found = comparer.next(pair);
+            Path path = found.path();
+            Step step = planner.decide(pair, found);
+            stamps[steps.size()] = stampOf(found);
             if (step == Step.LEAVE && pair.isOnlyFolder())
                 deletedFolders.put(pair.any().path(), steps.size());
             if (step == Step.WRITE) restoreFoldersAbove(pair.any().path(), deletedFolders);
             steps.add(step);
-            describe(pair, step, found == null);
+            describe(pair, step, !found.exists());
             if (pair.next() instanceof TreeEntry.File file) {
-                if (found != null && step == Step.KEEP) {
+                if (step == Step.KEEP) {
                     kept.add(file, found.recorded());
                     if (!found.hasModeOf(file) && !volume.hasFixedModes())
                         edits.changed().add(file.path());
                 }
                 if (step == Step.LEAVE || step == Step.RECOMPILED) edited.set(file.number());
-                if (found != null && step == Step.WRITE && pair.former() == null && found.hasContentOf(file))
-                    equalAddedFiles.add(path);
+                if (step == Step.WRITE && pair.former() == null && found.hasContentOf(file)) equalAddedFiles.add(path);
                 progress.add(file.sizeBytes());
             }
-            if ((step == Step.WRITE || step == Step.REMOVE) && isLargeFile(status)) replacedLargeFiles.add(path);
+            if ((step == Step.WRITE || step == Step.REMOVE) && isLargeFile(found)) replacedLargeFiles.add(path);
         }
     }
 
@@ -146,14 +143,15 @@ public final class UpdatePlan {
         if (step == Step.WRITE && isMissing && pair.former() != null) restored.add(path);
     }
 
-    private static boolean isLargeFile(@Nullable FileStatus status) {
-        return status != null
-                && status.kind() == FileStatus.Kind.FILE
-                && status.identity().sizeBytes() >= MIN_REUSED_BYTES;
+    private static boolean isLargeFile(DiskEntry found) {
+        return found.isFile() && found.status().identity().sizeBytes() >= MIN_REUSED_BYTES;
     }
 
-    private TreeEntry.@Nullable File recorded(EntryPair pair, FileStatus status) throws IOException {
-        return rules == UpdateRules.FORCED || former == null ? null : former.vouchedFor(pair.former(), status);
+    private FolderComparer comparer(HashProgress progress) {
+        return new FolderComparer(
+                entry -> BodyRange.locate(index, target, entry),
+                rules == UpdateRules.FORCED || former == null ? FolderComparer.Identities.NONE : former::vouchesFor,
+                FolderComparer.Hasher.reporting(progress));
     }
 
     public KeptFiles kept() {
@@ -205,23 +203,23 @@ public final class UpdatePlan {
 
     /** Fails if the target has changed since the plan was made, and otherwise records the identities of the kept files. */
     void requireCurrent(FileIdentityTable identities) throws IOException {
-        Walk walk = new Walk();
+        FolderComparer comparer = comparer(HashProgress.NONE);
         int position = 0;
         for (EntryPair pair : pairs()) {
             Step step = steps.get(position);
-            Path path = locate(pair);
-            FileStatus status = walk.statusOf(pair, path);
+            DiskEntry found = comparer.next(pair);
+            Path path = found.path();
             boolean isExpendable = rules == UpdateRules.FORCED || Bytecode.isCache(pair.any());
             boolean mayChange = step == Step.LEAVE || (isExpendable && step != Step.KEEP && !hasFolder(pair));
-            if (stampOf(status) != stamps[position++] && !mayChange) {
+            if (stampOf(found) != stamps[position++] && !mayChange) {
                 throw new StoreException(
                         StoreException.Kind.EXISTS,
                         path,
                         path + " was changed during the download, so the update has not been applied",
                         Advice.toRepeat("repeat the command; the downloaded data is kept"));
             }
-            if (status != null && step == Step.KEEP && pair.next() instanceof TreeEntry.File file) {
-                identities.put(file.number(), status.identity());
+            if (step == Step.KEEP && pair.next() instanceof TreeEntry.File file) {
+                identities.put(file.number(), found.status().identity());
             }
         }
     }
@@ -247,24 +245,10 @@ public final class UpdatePlan {
      * Differs if the path has changed. Files that come and go in a folder do not change the folder. The ctime is left out,
      * since it also changes when the staging folder drops its link to a file that an interrupted update has placed.
      */
-    private static long stampOf(@Nullable FileStatus status) {
-        if (status == null) return ABSENT;
-        FileIdentity identity = status.identity();
-        if (status.kind() == FileStatus.Kind.FOLDER) return ~identity.inode();
+    private static long stampOf(DiskEntry found) {
+        if (!found.exists()) return ABSENT;
+        FileIdentity identity = found.status().identity();
+        if (found.isFolder()) return ~identity.inode();
         return (identity.inode() * 1_000_003 + identity.sizeBytes()) * 1_000_003 + identity.modifiedNanos();
-    }
-
-    /** Examines paths in index order, and none below something that is not a folder, so that no link is followed. */
-    private static final class Walk {
-        private @Nullable String absentFolder;
-
-        @Nullable
-        FileStatus statusOf(EntryPair pair, Path path) throws IOException {
-            if (absentFolder != null && TreePaths.isBelow(pair.any().path(), absentFolder)) return null;
-            FileStatus status = FileStatus.ifExists(path);
-            if (status == null || status.kind() != FileStatus.Kind.FOLDER)
-                absentFolder = pair.any().path();
-            return status;
-        }
     }
 }

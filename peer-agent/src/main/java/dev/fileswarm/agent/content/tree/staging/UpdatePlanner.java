@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.ThreeWay;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.compare.DiskEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -45,14 +46,14 @@ final class UpdatePlanner {
         this.force = rules == UpdateRules.FORCED;
     }
 
-    Step decide(EntryPair pair, Path path, @Nullable TargetEntry found) throws IOException, InterruptedException {
+    Step decide(EntryPair pair, DiskEntry found) throws IOException, InterruptedException {
         TreeEntry next = pair.next();
-        if (found == null) return decideMissing(pair);
+        if (!found.exists()) return decideMissing(pair);
         if (next == null && found.isFolder() != pair.former() instanceof TreeEntry.Folder) return Step.NONE;
         Step replace = next == null ? Step.REMOVE : Step.WRITE;
         if (next == null && force) return replace;
         if (found.isFolder() && next != null && !(next instanceof TreeEntry.Folder))
-            return pair.isUnchanged() && !force ? Step.LEAVE : decideOverFolder(pair, path);
+            return pair.isUnchanged() && !force ? Step.LEAVE : decideOverFolder(pair, found.path());
         boolean isExpendable = force || isCache(pair, found);
         return switch (ThreeWay.of(pair, found::hasContentOf)) {
             case EQUAL -> decideEqual(pair, pair.any(), found);
@@ -69,16 +70,16 @@ final class UpdatePlanner {
         return rules.keepsDeletions() && pair.isUnchanged() ? Step.LEAVE : Step.WRITE;
     }
 
-    private static Step decideEdited(EntryPair pair, TargetEntry found) {
+    private static Step decideEdited(EntryPair pair, DiskEntry found) {
         if (isCache(pair, found)) return Step.RECOMPILED;
         return pair.next() instanceof TreeEntry.Folder ? Step.CONFLICT : Step.LEAVE;
     }
 
-    private static boolean isCache(EntryPair pair, TargetEntry found) {
+    private static boolean isCache(EntryPair pair, DiskEntry found) {
         return found.isFile() && Bytecode.isCache(pair.any());
     }
 
-    private Step decideEqual(EntryPair pair, TreeEntry next, TargetEntry found) {
+    private Step decideEqual(EntryPair pair, TreeEntry next, DiskEntry found) {
         // Where the file system ignores case, an added path can be another name of one that is about to be removed.
         if (former != null && pair.former() == null) return Step.WRITE;
         if (!found.hasModeOf(next) && (force || !pair.isUnchanged())) return Step.WRITE;

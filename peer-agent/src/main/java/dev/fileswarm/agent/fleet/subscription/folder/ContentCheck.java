@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Hashes the files that no record vouches for. A large one is not read again while it stays as it is. Not thread-safe. */
 public final class ContentCheck {
@@ -26,19 +27,17 @@ public final class ContentCheck {
     }
 
     /** A file that cannot be read, or that is being written, has no known content. */
-    boolean has(Path file, FileIdentity identity, ContentId expected) throws InterruptedException {
-        if (identity.sizeBytes() != expected.sizeBytes()) return false;
+    Optional<ContentId> idOf(Path file, FileIdentity identity) throws InterruptedException {
         Hashed known = hashed.get(file);
-        if (known != null && known.identity().equals(identity))
-            return known.content().equals(expected);
+        if (known != null && known.identity().equals(identity)) return Optional.of(known.content());
         try (Step step = begin()) {
             ContentId content =
                     ContentHasher.hash(file, ChunkLayout::standard, step).content();
             if (identity.sizeBytes() >= MIN_REMEMBERED_BYTES) hashed.put(file, new Hashed(identity, content));
-            return content.equals(expected);
+            return Optional.of(content);
         } catch (IOException e) {
             activity.requireRunning();
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
-import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.Bytecode;
@@ -8,7 +7,8 @@ import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
-import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.compare.DiskEntry;
+import dev.fileswarm.agent.content.tree.compare.FolderComparer;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,10 +33,6 @@ final class VersionFiles implements AutoCloseable {
     interface Visitor {
         void visit(TreeEntry entry, Path path) throws IOException;
     }
-
-    /** The status of an entry, and of what has its name in another copy. Null if it is missing or cannot be examined. */
-    private record Statuses(
-            @Nullable FileStatus own, @Nullable FileStatus former) {}
 
     private final TreeIndex index;
     private final PathFilter selected;
@@ -112,28 +107,32 @@ final class VersionFiles implements AutoCloseable {
     }
 
     /** Whether every entry is intact as far as its status tells. Reads no file. */
-    boolean looksWhole() throws IOException, InterruptedException {
+    boolean looksWhole() throws IOException {
+        FolderComparer comparer = comparer();
         for (TreeEntry entry : index.entries()) {
-            FileStatus status = FileStatus.ifExists(locate(entry));
-            if (status == null) return false;
-            if (!(entry instanceof TreeEntry.File file ? fits(file, status) : isIntact(entry, status))) return false;
+            if (!fits(entry, comparer.next(entry))) return false;
         }
         return true;
     }
 
-    private boolean fits(TreeEntry.File file, FileStatus status) {
-        return status.kind() == FileStatus.Kind.FILE
-                && (status.isExecutable() || !file.isExecutable() || volume.hasFixedModes())
-                && status.identity().sizeBytes() == file.sizeBytes();
+    /** A mode is the machine's own business, except that a program must stay executable. */
+    private boolean fits(TreeEntry entry, DiskEntry found) throws IOException {
+        return found.looksLike(entry)
+                && (found.hasModeOf(entry) || found.status().isExecutable() || volume.hasFixedModes());
     }
 
     Changes changes() throws IOException, InterruptedException {
-        Walk walk = new Walk();
-        ParallelMap.run(
-                entries(),
-                entry -> FileStatus.find(locate(entry)),
-                (entry, status) -> walk.visit(entry, status.orElse(null)));
-        return walk.changes;
+        return changes((_, _) -> {});
+    }
+
+    private Changes changes(FolderComparer.Visitor ofIntact) throws IOException, InterruptedException {
+        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
+        comparer().walk(entries(), (entry, found) -> {
+            if (isIntact(entry, found)) ofIntact.visit(entry, found);
+            else if (!found.isBelowReplacedFolder() && !(found.isFile() && Bytecode.isCache(entry)))
+                (found.exists() ? changes.edited() : changes.missing()).add(entry);
+        });
+        return changes;
     }
 
     /**
@@ -143,24 +142,15 @@ final class VersionFiles implements AutoCloseable {
      * @param former the real path of the root of that copy; null for none
      */
     Changes seal(@Nullable Path former) throws IOException, InterruptedException {
-        Walk walk = new Walk();
-        ParallelMap.run(entries(), entry -> statusesOf(entry, former), (entry, found) -> {
-            FileStatus intact = walk.visit(entry, found.own());
-            if (intact == null || entry instanceof TreeEntry.Link) return;
-            Modes.seal(locate(entry), intact);
-            if (former != null && found.former() != null && !found.former().isSameFile(intact))
-                Modes.tighten(locate(entry), intact, BodyRange.locate(index, former, entry), found.former());
+        return changes((entry, found) -> {
+            if (entry instanceof TreeEntry.Link) return;
+            Modes.seal(found.path(), found.status());
+            if (former == null) return;
+            Path other = BodyRange.locate(index, former, entry);
+            FileStatus status = FileStatus.find(other).orElse(null);
+            if (status != null && !status.isSameFile(found.status()))
+                Modes.tighten(found.path(), found.status(), other, status);
         });
-        return walk.changes;
-    }
-
-    private Statuses statusesOf(TreeEntry entry, @Nullable Path former) throws IOException {
-        return new Statuses(
-                FileStatus.find(locate(entry)).orElse(null),
-                former == null
-                        ? null
-                        : FileStatus.find(BodyRange.locate(index, former, entry))
-                                .orElse(null));
     }
 
     /** Deletes the unchanged entries and Python's caches. Files that were added or edited stay, with the folders above them. */
@@ -214,46 +204,19 @@ final class VersionFiles implements AutoCloseable {
 
     /** Examines each entry, selected or not, just before its visit, since the visitor may delete or copy it. */
     void forEachIntact(Visitor visitor) throws IOException, InterruptedException {
-        Walk walk = new Walk();
+        FolderComparer comparer = comparer();
         for (TreeEntry entry : index.entries()) {
-            if (walk.visit(entry, null) != null) visitor.visit(entry, locate(entry));
+            if (isIntact(entry, comparer.next(entry))) visitor.visit(entry, locate(entry));
         }
     }
 
-    /** Judges entries in index order. Skips those below a folder that something else has replaced. */
-    private final class Walk {
-        private final Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
-
-        /**
-         * Returns the status of an intact entry, and null for any other.
-         *
-         * @param known the status, if it has been read ahead
-         */
-        @Nullable
-        FileStatus visit(TreeEntry entry, @Nullable FileStatus known) throws IOException, InterruptedException {
-            List<TreeEntry> edited = changes.edited();
-            if (!edited.isEmpty()
-                    && TreePaths.isBelow(entry.path(), edited.getLast().path())) return null;
-            FileStatus status = known == null ? FileStatus.ifExists(locate(entry)) : known;
-            if (status != null && isIntact(entry, status)) return status;
-            boolean isRecompiled = status != null && status.kind() == FileStatus.Kind.FILE && Bytecode.isCache(entry);
-            if (!isRecompiled) (status == null ? changes.missing() : edited).add(entry);
-            return null;
-        }
+    private FolderComparer comparer() {
+        return new FolderComparer(
+                this::locate, record == null ? FolderComparer.Identities.NONE : record::isRecorded, contents::idOf);
     }
 
-    /** A mode is the machine's own business, except that a program must stay executable. */
-    private boolean isIntact(TreeEntry entry, FileStatus status) throws IOException, InterruptedException {
-        return switch (entry) {
-            case TreeEntry.Folder _ -> status.kind() == FileStatus.Kind.FOLDER;
-            case TreeEntry.Link link ->
-                status.kind() == FileStatus.Kind.LINK
-                        && Files.readSymbolicLink(locate(link)).toString().equals(link.target());
-            case TreeEntry.File file ->
-                fits(file, status)
-                        && ((record != null && record.isRecorded(file, status.identity()))
-                                || contents.has(locate(file), status.identity(), file.content()));
-        };
+    private boolean isIntact(TreeEntry entry, DiskEntry found) throws IOException, InterruptedException {
+        return fits(entry, found) && found.hasContentOf(entry);
     }
 
     @Override
