@@ -3,10 +3,10 @@ package dev.fileswarm.agent.service;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -64,7 +64,10 @@ public record PrivateOffers(AgentService agent) {
         List<FolderStatus> copies = agent.trees().foldersAt(file.toString());
         Optional<ReaderList> earlier = findEarlierOffer(copies, readers);
         ReaderList list = earlier.isPresent() ? earlier.get() : createArtifact(fileName, readers);
-        PushReport push = agent.trees().push(request(file, list.name()), listener);
+        PushRequest request = PushRequest.of(file, PushTarget.parse(list.name()))
+                .attributes(Map.of(ATTRIBUTE, "1"))
+                .build();
+        PushReport push = agent.trees().push(request, listener);
 
         OfferNotice notice = new OfferNotice(push.version().artifact().toString(), OfferNames.saved(fileName));
         if (!notice.fileName().equals(fileName))
@@ -140,19 +143,6 @@ public record PrivateOffers(AgentService agent) {
         }
         throw ErrorCode.FILE_REFUSED.exception(
                 "found no unused artifact name for " + Printable.escaped(fileName), "rename the file");
-    }
-
-    private static PushRequest request(Path file, String name) {
-        return new PushRequest(
-                file.toString(),
-                name,
-                "",
-                List.of(),
-                LinkPolicy.INSIDE_ONLY,
-                /* snapshot= */ false,
-                /* rehash= */ false,
-                Map.of(ATTRIBUTE, "1"),
-                /* move= */ false);
     }
 
     private void warnIfPublic(Path file, List<FolderStatus> copies, Consumer<String> warnings)

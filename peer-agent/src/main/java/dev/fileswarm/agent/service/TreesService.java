@@ -34,15 +34,11 @@ public interface TreesService {
     PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
-    /** Pushes, and pushes again whenever the path has changed, until it is withdrawn. Keeps the {@code keep} newest versions. */
-    PushReport watch(PushRequest request, int keep, AgentListener listener)
-            throws AgentException, IOException, InterruptedException;
-
     /** Returns the watched folders, by path. */
     List<WatchStatus> watches() throws AgentException, IOException;
 
-    /** Scans the path as {@link #push} does, and publishes nothing. With {@code addsReaders}, assumes that the artifact will be private. */
-    PushPreview previewPush(PushRequest request, boolean addsReaders, AgentListener listener)
+    /** Runs {@link #push} up to its checks, and publishes nothing. */
+    PushPreview previewPush(PushRequest request, PushPreview.EntryListener entries, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
     /** Compares the request's target with its tree, and fails where the download would. Changes nothing. */

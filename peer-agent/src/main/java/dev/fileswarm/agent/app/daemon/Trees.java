@@ -35,6 +35,7 @@ import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.connectivity.Connectivity;
 import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
+import dev.fileswarm.agent.sharing.tree.share.PushSupervisor;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
@@ -66,13 +67,13 @@ record Trees(
     @Override
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return withNotes(DiskProblems.explaining(() -> watched.push(request, listener)), request, listener);
-    }
-
-    @Override
-    public PushReport watch(PushRequest request, int keep, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        return withNotes(DiskProblems.explaining(() -> watched.watch(request, keep, listener)), request, listener);
+        PushReport report = DiskProblems.explaining(() -> watched.push(request, listener));
+        duplicate.awaitWarning().map(AgentEvent.Note::new).ifPresent(listener::on);
+        connectivity
+                .checkSubscribers(report.version(), request.target().tag())
+                .map(AgentEvent.Note::new)
+                .ifPresent(listener::on);
+        return report;
     }
 
     @Override
@@ -80,20 +81,10 @@ record Trees(
         return watched.list();
     }
 
-    private PushReport withNotes(PushReport report, PushRequest request, AgentListener listener)
-            throws InterruptedException {
-        duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
-        connectivity
-                .checkSubscribers(
-                        report.version(), PushTarget.parse(request.name()).tag())
-                .ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
-        return report;
-    }
-
     @Override
-    public PushPreview previewPush(PushRequest request, boolean addsReaders, AgentListener listener)
+    public PushPreview previewPush(PushRequest request, PushPreview.EntryListener entries, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> publisher.preview(request, addsReaders, listener));
+        return DiskProblems.explaining(() -> publisher.preview(request, PushSupervisor.NONE, entries, listener));
     }
 
     @Override

@@ -49,12 +49,17 @@ record Call(Method method) {
             Map.entry("SubscriptionsService.list", 2),
             Map.entry("SubscriptionsService.unsubscribe", 2),
             Map.entry("TreesService.changedCopies", 2),
+            Map.entry("TreesService.edits", 6),
             Map.entry("TreesService.estimate", 2),
+            Map.entry("TreesService.folders", 6),
+            Map.entry("TreesService.foldersAt", 6),
+            Map.entry("TreesService.impairedCopies", 6),
             Map.entry("TreesService.index", 2),
             Map.entry("TreesService.resolve", 2),
             Map.entry("TreesService.resolveReleased", 5),
             Map.entry("TreesService.tags", 2),
             Map.entry("TreesService.versions", 2),
+            Map.entry("TreesService.watches", 6),
             Map.entry("TreesService.writers", 2));
 
     /** @param name the path below {@link Routes#PREFIX} */

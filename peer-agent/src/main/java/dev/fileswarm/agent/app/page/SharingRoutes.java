@@ -6,13 +6,14 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.PrivateOffers;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
-import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
@@ -116,8 +117,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         api.stream(
                 "pushes/preview",
                 Push.class,
-                (push, events, _) ->
-                        agent.trees().previewPush(requestFor(push), push.readers() != null, events::accept));
+                (push, events, _) -> agent.trees().previewPush(requestFor(push), _ -> {}, events::accept));
         api.stream("pushes", Push.class, (push, events, _) -> push(push, events::accept));
         api.call(
                 "withdrawals",
@@ -185,9 +185,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
             listener.on(new AgentEvent.Note(
                     "The artifact is private now. Its earlier versions, and files unchanged since, were public."));
         }
-        return Boolean.TRUE.equals(push.watch())
-                ? agent.trees().watch(request, WatchStatus.DEFAULT_KEEP, listener)
-                : agent.trees().push(request, listener);
+        return agent.trees().push(request, listener);
     }
 
     private PushRequest requestFor(Push push) throws AgentException, IOException {
@@ -195,18 +193,15 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         guard.requireReadable(path);
         PushOptions options = Objects.requireNonNullElse(push.options(), PushOptions.DEFAULT);
         requireChosenBefore(options.links(), path);
-        return new PushRequest(
-                        path.toString(),
-                        push.name(),
-                        push.message(),
-                        options.exclude(),
-                        options.links(),
-                        options.snapshot(),
-                        /* rehash= */ false)
-                .with(new PushConsent(
-                        /* named= */ true,
-                        /* ifCurrent= */ false,
-                        Objects.requireNonNullElse(push.accepted(), List.of())));
+        PushTarget target =
+                UserInput.parse(() -> PushTarget.parse(push.name()), ErrorCode.BAD_REFERENCE, "give another name");
+        return PushRequest.of(path, target)
+                .message(push.message())
+                .options(options)
+                .readers(Objects.requireNonNullElse(push.readers(), List.of()))
+                .accepted(Objects.requireNonNullElse(push.accepted(), List.of()))
+                .watchKeep(Boolean.TRUE.equals(push.watch()) ? WatchStatus.DEFAULT_KEEP : null)
+                .build();
     }
 
     /** The guard does not see where a folder's links lead, so only a command can allow links that leave it. */

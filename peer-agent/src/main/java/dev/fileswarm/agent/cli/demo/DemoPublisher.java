@@ -1,12 +1,11 @@
 package dev.fileswarm.agent.cli.demo;
 
 import dev.fileswarm.agent.base.model.Strategy;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.RolloutsService;
-import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.rollout.Requirement;
@@ -19,28 +18,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** Makes the calls of {@code push --wait --rollback-on-failure} one at a time, so that the demo can describe each step. */
 @NullMarked
 record DemoPublisher(AgentService agent, String artifact, Duration timeout) {
     PushReport push(Path folder, Strategy strategy) throws IOException, InterruptedException, AgentException {
-        PushRequest request = new PushRequest(
-                folder.toString(),
-                artifact,
-                "",
-                List.of(),
-                LinkPolicy.INSIDE_ONLY,
-                /* snapshot= */ false,
-                /* rehash= */ false,
-                Map.of(),
-                /* move= */ false,
-                strategy,
-                /* allowEmpty= */ false,
-                /* strict= */ false,
-                null,
-                PushConsent.OF_SCRIPT);
+        PushRequest request = PushRequest.of(folder, PushTarget.parse(artifact).withStrategy(strategy))
+                .build();
         return agent.trees().push(request, _ -> {});
     }
 

@@ -3,7 +3,7 @@ package dev.fileswarm.agent.content.tree;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Who has changed a path since the base: a folder, a version, or both. Updates, pushes and a folder's status all decide by this. */
+/** Who has changed a path since the base: a folder, a version, or both.  */
 public enum ThreeWay {
     /** The folder has what the version has. */
     EQUAL,

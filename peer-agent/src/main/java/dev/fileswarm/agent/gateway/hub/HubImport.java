@@ -83,7 +83,7 @@ public final class HubImport {
                     provenance.attributes(),
                     LinkPolicy.INSIDE_ONLY,
                     /* isVouchedFor= */ true);
-            PushReport pushed = importer.push(draft, target, scope);
+            PushReport pushed = importer.push(draft, target);
             folder.delete();
             if (same.isPresent()) importer.supersede(same.get().version(), pushed.version(), strategy);
             return selection.report(

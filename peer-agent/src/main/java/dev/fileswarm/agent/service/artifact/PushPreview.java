@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.service.artifact;
 
 import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.scan.ListedEntry;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -8,8 +10,11 @@ import org.jspecify.annotations.NullMarked;
  * What a push would do.
  *
  * @param changes since the folder's last push or download; everything is added if it had none
- * @param concerns see {@link PushConsent}
- * @param warnings see {@link PushWarnings}
  */
 @NullMarked
-public record PushPreview(TreeChanges changes, List<String> concerns, List<String> warnings) {}
+public record PushPreview(ScanSummary summary, TreeChanges changes, List<PushWarning> warnings) {
+    /** Hears of the entries that the version would have, in index order. */
+    public interface EntryListener {
+        void listed(ListedEntry entry);
+    }
+}

@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.service.artifact;
 
-import dev.fileswarm.agent.base.model.Strategy;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -11,106 +13,142 @@ import org.jspecify.annotations.Nullable;
  * A folder or a file to publish as the next version of an artifact.
  *
  * @param path absolute
- * @param name {@code [OWNER/]NAME[:TAG]}, as {@link PushTarget} parses it
- * @param exclude gitignore-style patterns of the paths to leave out
- * @param snapshot whether to serve a copy in the home instead of the path itself
- * @param rehash whether to read files even though they look unchanged
  * @param attributes signed with the version; an existing version is reused only if it has them all
- * @param move whether the folder itself becomes the snapshot, which saves a copy
- * @param allowEmpty whether a source without data may replace a version that has some
- * @param strict whether one of the {@link PushWarnings} fails the push
  * @param reuse the absolute path of the files of the tag's former version, as the base of the patch; null to use a served copy
+ * @param readers the artifact's new readers, which a refused push does not set; empty to keep them
+ * @param accepted the concerns that a person has accepted, so that any other stops the push; null for a script, which is only warned
+ * @param watchKeep null to push once; otherwise the path is watched, and this many versions stay
  */
 @NullMarked
 public record PushRequest(
         String path,
-        String name,
+        PushTarget target,
         String message,
-        List<String> exclude,
-        LinkPolicy links,
-        boolean snapshot,
-        boolean rehash,
         Map<String, String> attributes,
-        boolean move,
-        Strategy strategy,
-        boolean allowEmpty,
-        boolean strict,
+        PushOptions options,
+        Set<Flag> flags,
         @Nullable String reuse,
-        PushConsent consent) {
+        List<String> readers,
+        @Nullable List<String> accepted,
+        @Nullable Integer watchKeep) {
+    /** The choices that a folder does not remember. */
+    public enum Flag {
+        /** Reads files even though they look unchanged. */
+        REHASH,
+        /** The path itself becomes the snapshot, which saves a copy. */
+        MOVE,
+        /** A source without data may replace a version that has some. */
+        ALLOW_EMPTY,
+        /** A warning about the files fails the push. */
+        STRICT,
+        /** Fails unless the folder includes the tag's version. */
+        IF_CURRENT,
+        /** The user has not chosen the artifact's name. */
+        DEFAULT_NAME,
+        /** The files have their source's hashes, so warnings about their content would mislead. */
+        VOUCHED_FOR
+    }
+
     public PushRequest {
-        if (path == null || name == null || message == null || links == null) {
-            throw new IllegalArgumentException("a path, a name, a message and a link policy are needed");
+        Objects.requireNonNull(path);
+        Objects.requireNonNull(target);
+        Objects.requireNonNull(message);
+        Objects.requireNonNull(options);
+        attributes = Map.copyOf(attributes);
+        flags = Set.copyOf(flags);
+        readers = List.copyOf(readers);
+        if (flags.contains(Flag.MOVE) && !options.snapshot())
+            throw new IllegalArgumentException("only a snapshot can be moved");
+        if (watchKeep != null && (watchKeep < 1 || flags.contains(Flag.MOVE)))
+            throw new IllegalArgumentException("a watch keeps its folder, and at least one version");
+    }
+
+    public static Builder of(Path path, PushTarget target) {
+        return new Builder(path, target);
+    }
+
+    public boolean has(Flag flag) {
+        return flags.contains(flag);
+    }
+
+    public Builder toBuilder() {
+        Builder builder = of(Path.of(path), target)
+                .message(message)
+                .attributes(attributes)
+                .options(options)
+                .reuse(reuse)
+                .readers(readers)
+                .accepted(accepted)
+                .watchKeep(watchKeep);
+        flags.forEach(builder::flag);
+        return builder;
+    }
+
+    /** Starts with a script's push in place. */
+    public static final class Builder {
+        private final Path path;
+        private final PushTarget target;
+        private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
+        private String message = "";
+        private Map<String, String> attributes = Map.of();
+        private PushOptions options = PushOptions.DEFAULT;
+        private @Nullable String reuse;
+        private List<String> readers = List.of();
+        private @Nullable List<String> accepted;
+        private @Nullable Integer watchKeep;
+
+        private Builder(Path path, PushTarget target) {
+            this.path = path;
+            this.target = target;
         }
-        exclude = exclude == null ? List.of() : List.copyOf(exclude);
-        attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
-        if (move && !snapshot) throw new IllegalArgumentException("only a snapshot can be moved");
-        strategy = strategy == null ? Strategy.NONE : strategy;
-        consent = consent == null ? PushConsent.OF_SCRIPT : consent;
-    }
 
-    public PushRequest with(PushConsent newConsent) {
-        return with(exclude, newConsent);
-    }
+        public Builder flag(Flag flag) {
+            return flag(flag, /* isSet= */ true);
+        }
 
-    public PushRequest with(List<String> newExclude, PushConsent newConsent) {
-        return new PushRequest(
-                path,
-                name,
-                message,
-                newExclude,
-                links,
-                snapshot,
-                rehash,
-                attributes,
-                move,
-                strategy,
-                allowEmpty,
-                strict,
-                reuse,
-                newConsent);
-    }
+        public Builder flag(Flag flag, boolean isSet) {
+            if (isSet) flags.add(flag);
+            return this;
+        }
 
-    public PushOptions options() {
-        return new PushOptions(exclude, links, snapshot);
-    }
+        public Builder message(String message) {
+            this.message = message;
+            return this;
+        }
 
-    /** A push whose subscribers switch as soon as they have the version. */
-    public PushRequest(
-            String path,
-            String name,
-            String message,
-            List<String> exclude,
-            LinkPolicy links,
-            boolean snapshot,
-            boolean rehash,
-            Map<String, String> attributes,
-            boolean move) {
-        this(
-                path,
-                name,
-                message,
-                exclude,
-                links,
-                snapshot,
-                rehash,
-                attributes,
-                move,
-                Strategy.NONE,
-                /* allowEmpty= */ false,
-                /* strict= */ false,
-                null,
-                PushConsent.OF_SCRIPT);
-    }
+        public Builder attributes(Map<String, String> attributes) {
+            this.attributes = attributes;
+            return this;
+        }
 
-    /** A push without attributes that leaves the path where it is. */
-    public PushRequest(
-            String path,
-            String name,
-            String message,
-            List<String> exclude,
-            LinkPolicy links,
-            boolean snapshot,
-            boolean rehash) {
-        this(path, name, message, exclude, links, snapshot, rehash, Map.of(), /* move= */ false);
+        public Builder options(PushOptions options) {
+            this.options = options;
+            return this;
+        }
+
+        public Builder reuse(@Nullable String reuse) {
+            this.reuse = reuse;
+            return this;
+        }
+
+        public Builder readers(List<String> readers) {
+            this.readers = readers;
+            return this;
+        }
+
+        public Builder accepted(@Nullable List<String> accepted) {
+            this.accepted = accepted;
+            return this;
+        }
+
+        public Builder watchKeep(@Nullable Integer watchKeep) {
+            this.watchKeep = watchKeep;
+            return this;
+        }
+
+        public PushRequest build() {
+            return new PushRequest(
+                    path.toString(), target, message, attributes, options, flags, reuse, readers, accepted, watchKeep);
+        }
     }
 }

@@ -6,6 +6,8 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * The artifact that a push adds to, the tag that it moves, and how subscribers follow the move.
@@ -13,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param owner null for this peer
  */
 @NullMarked
-public record PushTarget(@Nullable PeerName owner, ArtifactName name, Reference.Tag tag, Strategy strategy) {
+public record PushTarget(
+        @JsonSerialize(using = ToStringSerializer.class) @Nullable
+        PeerName owner,
+
+        ArtifactName name,
+        Reference.Tag tag,
+        Strategy strategy) {
     /**
      * Parses {@code [OWNER/]NAME[:TAG]}. Without a tag it means {@code latest}.
      *
@@ -31,5 +39,9 @@ public record PushTarget(@Nullable PeerName owner, ArtifactName name, Reference.
 
     public Reference reference() {
         return new Reference(owner, name, tag);
+    }
+
+    public Reference artifact() {
+        return new Reference(owner, name, Reference.Tag.LATEST);
     }
 }

@@ -5,8 +5,11 @@ import dev.fileswarm.agent.content.tree.NameCollision;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.PushWarning.Kind;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,61 +24,57 @@ public final class PushWarnings {
 
     private PushWarnings() {}
 
-    /**
-     * Reports each warning, and then fails if there was one and the request is strict.
-     *
-     * @param shrinkage the finding of {@link ShrinkGuard#check}
-     */
-    public static void report(
-            PushRequest request,
-            ScanSummary scan,
-            boolean isPrivate,
-            @Nullable String shrinkage,
-            Consumer<String> listener)
+    /** The checks that need no record of the folder. Fails if the push would empty the tag's version. */
+    public static List<PushWarning> of(
+            PushRequest request, ScanSummary scan, boolean isPrivate, @Nullable SignedVersion current)
             throws AgentException {
-        List<String> warnings = new ArrayList<>(ofFiles(scan, isPrivate));
-        if (shrinkage != null) warnings.add(shrinkage);
-        warnings.forEach(listener);
-        if (warnings.isEmpty() || !request.strict()) return;
-        throw ErrorCode.UNSAFE_PUSH.exception(
-                "nothing was pushed, because " + request.path() + " has " + Count.of(warnings.size(), "warning"),
-                "fix the files, or push without --strict if they are as intended");
-    }
-
-    public static List<String> ofFiles(ScanSummary scan, boolean isPrivate) {
-        List<String> warnings = new ArrayList<>();
-        for (String secrets : ofSecrets(isPrivate ? "reader" : "member", scan.likelySecrets(), scan.restricted()))
-            warnings.add(secrets
-                    + (scan.isSingleFile()
-                            ? "check who may read the artifact"
-                            : "leave them out with --exclude or .fileswarmignore"));
-        ofIncomplete(scan.incomplete()).ifPresent(warnings::add);
-        ofMissingShards(scan).ifPresent(warnings::add);
-        if (scan.lateChanges().count() > 0) {
-            warnings.add("these paths were added or changed during the push, too late for this version: "
-                    + scan.lateChanges().names() + "; push again when the program that writes them has finished");
-        }
-        warnings.addAll(ofCollisions(scan));
+        List<PushWarning> warnings = ofFiles(scan, isPrivate);
+        if (request.has(Flag.VOUCHED_FOR) && !request.has(Flag.STRICT))
+            warnings.removeIf(warning -> warning.kind() != Kind.MISSING_SHARDS);
+        ShrinkGuard.check(request, scan, current).ifPresent(warnings::add);
         return warnings;
     }
 
-    public static List<String> ofCollisions(ScanSummary scan) {
-        return scan.collisions().stream()
+    /** Reports each warning, and then fails if the request is strict and one was about the files. */
+    public static void report(PushRequest request, List<PushWarning> warnings, Consumer<String> listener)
+            throws AgentException {
+        warnings.forEach(warning -> listener.accept(warning.text()));
+        long count = warnings.stream()
+                .filter(warning -> warning.kind().failsStrictPush())
+                .count();
+        if (count == 0 || !request.has(Flag.STRICT)) return;
+        throw ErrorCode.UNSAFE_PUSH.exception(
+                "nothing was pushed, because " + request.path() + " has " + Count.of(count, "warning"),
+                "fix the files, or push without --strict if they are as intended");
+    }
+
+    private static List<PushWarning> ofFiles(ScanSummary scan, boolean isPrivate) {
+        List<PushWarning> warnings = new ArrayList<>();
+        String remedy = scan.isSingleFile()
+                ? "check who may read the artifact"
+                : "leave them out with --exclude or .fileswarmignore";
+        for (String secrets : ofSecrets(isPrivate ? "reader" : "member", scan.likelySecrets(), scan.restricted()))
+            warnings.add(Kind.SECRET.of(secrets + remedy));
+        ofIncomplete(scan.incomplete()).map(Kind.UNFINISHED::of).ifPresent(warnings::add);
+        if (scan.missingShards().count() > 0)
+            warnings.add(Kind.MISSING_SHARDS.of(
+                    "these shards are missing: " + scan.missingShards().names()
+                            + "; check that their writer has finished, and that no pattern leaves them out"));
+        if (scan.lateChanges().count() > 0)
+            warnings.add(
+                    Kind.UNFINISHED.of("these paths were added or changed during the push, too late for this version: "
+                            + scan.lateChanges().names()
+                            + "; push again when the program that writes them has finished"));
+        scan.collisions().stream()
                 .limit(MAX_COLLISIONS)
-                .map(PushWarnings::of)
-                .toList();
+                .forEach(names -> warnings.add(Kind.COLLISION.of(describe(names))));
+        return warnings;
     }
 
     public static Optional<String> ofIncomplete(PathSample files) {
         if (files.count() == 0) return Optional.empty();
         return Optional.of("these files look incomplete: " + files.names()
                 + "; check that the program that writes or downloads them has finished");
-    }
-
-    public static Optional<String> ofMissingShards(ScanSummary scan) {
-        if (scan.missingShards().count() == 0) return Optional.empty();
-        return Optional.of("these shards are missing: " + scan.missingShards().names()
-                + "; check that their writer has finished, and that no pattern leaves them out");
     }
 
     /** Returns warnings that the caller completes with its advice. */
@@ -93,7 +92,7 @@ public final class PushWarnings {
         return warnings;
     }
 
-    private static String of(NameCollision collision) {
+    private static String describe(NameCollision collision) {
         return TreePaths.quote(collision.first()) + " and " + TreePaths.quote(collision.second()) + " differ only by "
                 + (collision.kind() == NameCollision.Kind.CASE ? "case" : "Unicode normalization")
                 + "; receivers whose file system treats them as one name (such as macOS) will refuse this version";

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.service.artifact;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.PushWarning.Kind;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.ArtifactClient;
@@ -13,6 +15,7 @@ import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +33,9 @@ public final class ShrinkGuard {
         this.self = self;
     }
 
-    /** The version that the request's tag points to, or null if the tag does not exist. */
-    public @Nullable SignedVersion current(PushRequest request) throws TrackerException {
-        PushTarget target = PushTarget.parse(request.name());
+    /** The version that the target's tag points to, or null if the tag does not exist. */
+    public @Nullable SignedVersion current(PushTarget target) throws TrackerException {
+
         return current(Objects.requireNonNullElse(target.owner(), self), target.name(), target.tag());
     }
 
@@ -49,14 +52,15 @@ public final class ShrinkGuard {
     /**
      * Refuses a push that would remove all files or all bytes of the current version.
      *
-     * @return a warning if the push is empty or removes more than half of the files or bytes; otherwise null
+     * @return a warning if the push is empty or removes more than half of the files or bytes
      */
-    public static @Nullable String check(PushRequest request, ScanSummary scan, @Nullable SignedVersion current)
+    static Optional<PushWarning> check(PushRequest request, ScanSummary scan, @Nullable SignedVersion current)
             throws AgentException {
         boolean isEmpty = scan.totalFileBytes() == 0;
-        if (isEmpty && request.allowEmpty()) return null;
+        if (isEmpty && request.has(Flag.ALLOW_EMPTY)) return Optional.empty();
         String emptiness = request.path() + emptiness(scan);
-        if (current == null || current.files() == 0) return isEmpty ? emptiness : null;
+        if (current == null || current.files() == 0)
+            return Optional.of(Kind.EMPTY.of(emptiness)).filter(_ -> isEmpty);
         String former = ArtifactVersion.of(current).reference();
         if (empties(current, scan.fileCount(), scan.totalFileBytes())) {
             throw ErrorCode.EMPTY_PUSH.exception(
@@ -68,7 +72,7 @@ public final class ShrinkGuard {
             return shrank("files", Long.toString(scan.fileCount()), Long.toString(current.files()), former);
         if (2 * scan.totalFileBytes() < current.size())
             return shrank("bytes", PlainFiles.size(scan.totalFileBytes()), PlainFiles.size(current.size()), former);
-        return null;
+        return Optional.empty();
     }
 
     /** Refuses to move a tag to an existing version that would remove all files or all bytes of the tag's version. */
@@ -93,8 +97,8 @@ public final class ShrinkGuard {
                 + (scan.leftOut().isEmpty() ? "" : " apart from those left out");
     }
 
-    private static String shrank(String unit, String now, String before, String former) {
-        return "most " + unit + " are gone: " + former + " has " + before + ", and this version has " + now
-                + "; receivers delete what a version lacks";
+    private static Optional<PushWarning> shrank(String unit, String now, String before, String former) {
+        return Optional.of(Kind.SHRINKAGE.of("most " + unit + " are gone: " + former + " has " + before
+                + ", and this version has " + now + "; receivers delete what a version lacks"));
     }
 }

@@ -138,7 +138,11 @@ public sealed interface AgentEvent {
     record Imported(long bytes) implements AgentEvent {}
 
     /** Something worth a line: a peer that was lost, blamed or found. */
-    record Note(String text) implements AgentEvent {
+    record Note(String text, @NotPrinted boolean recommendsSnapshot) implements AgentEvent {
+        public Note(String text) {
+            this(text, /* recommendsSnapshot= */ false);
+        }
+
         /** Tells a caller that it waits for a download which was running before. */
         public static Note ofJoining(String fileName) {
             return new Note(fileName + " is already being downloaded; waiting for it");

@@ -3,21 +3,22 @@ package dev.fileswarm.agent.sharing.imports;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.PushConsent;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.protocol.name.PeerName;
@@ -85,9 +86,9 @@ public final class Importer {
     }
 
     /** A push silently skips names such as {@code .git}, and some file systems merge names that differ only by case. */
-    private static ScanSummary requirePushable(Draft draft) throws AgentException, IOException, InterruptedException {
+    private static void requirePushable(Draft draft) throws AgentException, IOException, InterruptedException {
         Set<String> pushed = new HashSet<>();
-        ScanSummary summary = TreeScanner.dryRun(
+        TreeScanner.dryRun(
                 draft.root(), FolderScans.options(EXCLUDE_NOTHING, draft.links()), entry -> pushed.add(entry.path()));
         for (String path : draft.paths()) {
             if (pushed.contains(path)) continue;
@@ -95,62 +96,52 @@ public final class Importer {
                     "an artifact cannot have a file named " + TreePaths.quote(path),
                     "leave it out with --exclude; the other files are not downloaded again");
         }
-        return summary;
     }
 
-    /** Files that have their source's hashes are as their authors meant them, but the selection may still lack a shard. */
-    private void reviewVouched(ScanSummary files, Scope scope) throws AgentException {
-        List<String> warnings = isStrict
-                ? PushWarnings.ofFiles(files, scope.isPrivate())
-                : PushWarnings.ofMissingShards(files).stream().toList();
-        warnings.forEach(listener::warn);
-        if (isStrict && !warnings.isEmpty()) throw unsafe();
+    private PushRequest.Builder request(Path root, PushTarget target, LinkPolicy links) {
+        return PushRequest.of(root, target)
+                .options(new PushOptions(EXCLUDE_NOTHING, links, /* snapshot= */ true))
+                .flag(Flag.MOVE)
+                .flag(Flag.STRICT, isStrict);
     }
 
-    private static AgentException unsafe() {
+    private static AgentException explain(AgentException failure) {
+        if (!failure.is(ErrorCode.UNSAFE_PUSH)) return failure;
         return ErrorCode.UNSAFE_PUSH.exception(
                 "nothing was imported, because the files fail a safety check",
                 "fix the source or the patterns, or import without --strict; unchanged files are not downloaded again");
     }
 
     /** Publishes the draft, and moves its files into the store. */
-    public PushReport push(Draft draft, PushTarget target, Scope scope)
-            throws AgentException, IOException, InterruptedException {
-        ScanSummary files = requirePushable(draft);
-        if (draft.isVouchedFor()) reviewVouched(files, scope);
-        PushRequest request = new PushRequest(
-                draft.root().toString(),
-                target.reference().toString(),
-                draft.message(),
-                EXCLUDE_NOTHING,
-                draft.links(),
-                /* snapshot= */ true,
-                /* rehash= */ false,
-                draft.attributes(),
-                /* move= */ true,
-                target.strategy(),
-                /* allowEmpty= */ false,
-                isStrict,
-                null,
-                PushConsent.OF_SCRIPT);
-        PushReport pushed;
+    public PushReport push(Draft draft, PushTarget target) throws AgentException, IOException, InterruptedException {
+        requirePushable(draft);
+        PushRequest request = request(draft.root(), target, draft.links())
+                .message(draft.message())
+                .attributes(draft.attributes())
+                .flag(Flag.VOUCHED_FOR, draft.isVouchedFor())
+                .build();
         try {
-            pushed = trees.push(request, event -> {
-                if (isStrict || !draft.isVouchedFor() || !(event instanceof AgentEvent.Warning)) listener.on(event);
-            });
+            PushReport pushed = trees.push(request, listener::on);
+            TagChange.warningAbout(pushed.superseded()).ifPresent(listener::warn);
+            return pushed;
         } catch (AgentException e) {
-            throw e.is(ErrorCode.UNSAFE_PUSH) ? unsafe() : e;
+            throw explain(e);
         }
-        if (draft.isVouchedFor() && pushed.warning() != null) listener.warn(pushed.warning());
-        TagChange.warningAbout(pushed.superseded()).ifPresent(listener::warn);
-        return pushed;
     }
 
     /** Moves the target's tag to an earlier import that has all wanted files, with the checks of a push. */
     public TagChange reuse(EarlierImports.Snapshot snapshot, PushTarget target, Scope scope)
             throws AgentException, IOException, InterruptedException {
         ScanOptions everything = ScanOptions.DEFAULT.withExcludes(EXCLUDE_NOTHING);
-        reviewVouched(TreeScanner.dryRun(snapshot.folder(), everything, _ -> {}), scope);
+        ScanSummary files = TreeScanner.dryRun(snapshot.folder(), everything, _ -> {});
+        PushRequest request = request(snapshot.folder(), target, everything.links())
+                .flag(Flag.VOUCHED_FOR)
+                .build();
+        try {
+            PushWarnings.report(request, PushWarnings.of(request, files, scope.isPrivate(), null), listener::warn);
+        } catch (AgentException e) {
+            throw explain(e);
+        }
         TagChange change = move(target.tag().name(), snapshot.version(), target.strategy());
         TagChange.warningAbout(change.superseded()).ifPresent(listener::warn);
         return change;

@@ -8,7 +8,9 @@ import dev.fileswarm.agent.cli.command.download.FetchLines;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -77,7 +79,9 @@ class DeltaUpdatesTest extends SubscriberFixture {
     }
 
     private PushRequest pushOf(String name, boolean snapshot) {
-        return new PushRequest(source.toString(), name, "", List.of(), LinkPolicy.INSIDE_ONLY, snapshot, false);
+        return PushRequest.of(source, PushTarget.parse(name))
+                .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, snapshot))
+                .build();
     }
 
     private ArtifactVersion snapshot(String name) throws Exception {

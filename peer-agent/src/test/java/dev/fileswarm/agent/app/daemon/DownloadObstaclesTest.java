@@ -341,7 +341,7 @@ class DownloadObstaclesTest extends ProviderAndAgent {
             assertThat(there).containsExactly(into.resolve("film.mkv"));
         }
         assertThat(told)
-                .anyMatch(event -> event instanceof AgentEvent.Note(String text)
+                .anyMatch(event -> event instanceof AgentEvent.Note(String text, var _)
                         && text.startsWith("deleted an earlier, unfinished download of film.mkv"));
     }
 

@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.gateway.http.Exchange;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.ByteArrayInputStream;
@@ -254,7 +256,9 @@ class GatewayRoutesTest {
                 .file("file", "inside")
                 .link("relative", "../secret")
                 .writeFolder(folder.resolve("leaky"));
-        agents.push(new PushRequest(source.toString(), "leaky", "", List.of(), LinkPolicy.KEEP_OUTSIDE, false, false));
+        agents.push(PushRequest.of(source, PushTarget.parse("leaky"))
+                .options(new PushOptions(List.of(), LinkPolicy.KEEP_OUTSIDE, false))
+                .build());
 
         try (TestGateway publisher = new TestGateway(agents.agent("anna"))) {
             assertThat(publisher.text("/artifacts/anna/leaky/v1/file").body()).isEqualTo("inside");

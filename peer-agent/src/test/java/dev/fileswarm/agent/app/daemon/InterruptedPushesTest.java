@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
@@ -15,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Tag;
@@ -43,16 +45,10 @@ class InterruptedPushesTest extends SubscriberFixture {
     void a_piped_file_is_recovered_after_the_command_has_deleted_it() throws Exception {
         Path file = source.resolve("lib/code");
         loseAnswers(/* isStored= */ true);
-        TreeAgents.failureOf(() -> agents.push(new PushRequest(
-                file.toString(),
-                "app",
-                "",
-                List.of(),
-                LinkPolicy.INSIDE_ONLY,
-                true,
-                false,
-                Map.of(),
-                /* move= */ true)));
+        TreeAgents.failureOf(() -> agents.push(PushRequest.of(file, PushTarget.parse("app"))
+                .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, true))
+                .flag(Flag.MOVE)
+                .build()));
         Files.delete(file);
 
         recoverAfter(Duration.ZERO);
@@ -151,8 +147,9 @@ class InterruptedPushesTest extends SubscriberFixture {
     }
 
     private AgentException failingPush(boolean snapshot) {
-        return TreeAgents.failureOf(() -> agents.push(
-                new PushRequest(source.toString(), "app", "", List.of(), LinkPolicy.INSIDE_ONLY, snapshot, false)));
+        return TreeAgents.failureOf(() -> agents.push(PushRequest.of(source, PushTarget.parse("app"))
+                .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, snapshot))
+                .build()));
     }
 
     private static boolean isPublish(RecordedRequest request) {

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,9 +56,7 @@ class MovedFoldersTest extends SubscriberFixture {
         moveAndLink(into);
         agents.agent("ben")
                 .trees()
-                .push(
-                        new PushRequest(into.toString(), "own", "", List.of(), LinkPolicy.INSIDE_ONLY, false, false),
-                        TreeAgents.NOBODY);
+                .push(PushRequest.of(into, PushTarget.parse("own")).build(), TreeAgents.NOBODY);
 
         get("two", into);
 

@@ -98,7 +98,7 @@ class OfferedFilesTest extends ProviderAndAgent {
         List<AgentEvent> told = new CopyOnWriteArrayList<>();
         fetch(wanted, told::add);
         await().until(() -> told.stream()
-                .anyMatch(event -> event instanceof AgentEvent.Note(String text)
+                .anyMatch(event -> event instanceof AgentEvent.Note(String text, var _)
                         && text.startsWith("provider is banned from this download")));
 
         FetchRequest next = new FetchRequest.File(

@@ -10,7 +10,9 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
@@ -151,8 +153,9 @@ class OvertakenDownloadsTest extends SubscriberFixture {
 
     private ArtifactVersion pushSnapshot() throws Exception {
         editWeights();
-        return agents.push(
-                        new PushRequest(source.toString(), "app", "", List.of(), LinkPolicy.INSIDE_ONLY, true, false))
+        return agents.push(PushRequest.of(source, PushTarget.parse("app"))
+                        .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, true))
+                        .build())
                 .version();
     }
 

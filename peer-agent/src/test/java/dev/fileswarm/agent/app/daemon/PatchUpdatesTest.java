@@ -5,14 +5,14 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Seeds;
-import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.PushConsent;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
@@ -374,21 +374,10 @@ class PatchUpdatesTest extends SubscriberFixture {
     }
 
     private PushReport push(boolean snapshot, String reuse) throws Exception {
-        PushRequest request = new PushRequest(
-                source.toString(),
-                "app",
-                "",
-                List.of(),
-                LinkPolicy.INSIDE_ONLY,
-                snapshot,
-                false,
-                Map.of(),
-                false,
-                Strategy.NONE,
-                false,
-                false,
-                reuse,
-                PushConsent.OF_SCRIPT);
+        PushRequest request = PushRequest.of(source, PushTarget.parse("app"))
+                .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, snapshot))
+                .reuse(reuse)
+                .build();
         PushReport report = agents.agent("anna").trees().push(request, events::add);
         agents.awaitHolder("anna", report.version());
         return report;

@@ -11,8 +11,11 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.event.Notice;
@@ -108,8 +111,9 @@ class SharedTreesTest {
     @Test
     void a_second_artifact_of_a_folder_and_a_partial_repair_leave_the_whole_tree_served() throws Exception {
         ArtifactVersion whole = agents.push(source, "whole").version();
-        agents.push(
-                new PushRequest(source.toString(), "part", "", List.of("a.bin"), LinkPolicy.INSIDE_ONLY, false, false));
+        agents.push(PushRequest.of(source, PushTarget.parse("part"))
+                .options(new PushOptions(List.of("a.bin"), LinkPolicy.INSIDE_ONLY, false))
+                .build());
         Path bens = folder.resolve("bens");
         agents.agent("ben").fetch(request(whole, bens), NOBODY);
         Files.delete(bens.resolve("b.bin"));
@@ -259,8 +263,9 @@ class SharedTreesTest {
 
     @Test
     void a_snapshot_outlives_edits_and_later_versions_until_it_is_withdrawn() throws Exception {
-        PushRequest snapshot =
-                new PushRequest(source.toString(), "model", "", List.of(), LinkPolicy.INSIDE_ONLY, true, false);
+        PushRequest snapshot = PushRequest.of(source, PushTarget.parse("model"))
+                .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, true))
+                .build();
         PushReport first = agents.push(snapshot);
         Map<String, String> original = describe(source);
         Files.writeString(source.resolve("b.bin"), "edited");
@@ -288,8 +293,11 @@ class SharedTreesTest {
         agents.push(source, "model");
         Map<String, String> attributes = Map.of("commit", "abc");
 
-        PushReport moved = agents.push(new PushRequest(
-                source.toString(), "model", "", List.of(), LinkPolicy.INSIDE_ONLY, true, false, attributes, true));
+        PushReport moved = agents.push(PushRequest.of(source, PushTarget.parse("model"))
+                .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, true))
+                .attributes(attributes)
+                .flag(Flag.MOVE)
+                .build());
         agents.agent("ben").fetch(request(moved.version(), target), NOBODY);
 
         assertThat(moved.version().number()).isEqualTo(2);

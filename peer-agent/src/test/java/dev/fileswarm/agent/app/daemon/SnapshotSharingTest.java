@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,8 +124,10 @@ class SnapshotSharingTest {
     }
 
     private PushReport push(boolean rehash) throws Exception {
-        PushReport report = agents.push(
-                new PushRequest(source.toString(), "model", "", List.of(), LinkPolicy.INSIDE_ONLY, true, rehash));
+        PushReport report = agents.push(PushRequest.of(source, PushTarget.parse("model"))
+                .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, true))
+                .flag(Flag.REHASH, rehash)
+                .build());
         assertThat(describe(Path.of(report.servedFrom()))).isEqualTo(describe(source));
         return report;
     }

@@ -3,10 +3,9 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.model.Strategy;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
-import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.agent.service.subscription.ServerCommand;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
@@ -18,7 +17,6 @@ import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -62,21 +60,8 @@ class SubscriberHealthTest extends SubscriberFixture {
     void a_soaking_canary_repeats_its_report_when_the_tracker_asks() throws Exception {
         subscribe(2, null);
         Strategy soak = new Strategy("1", false, null, false, 60);
-        agents.push(new PushRequest(
-                source.toString(),
-                "app",
-                "",
-                List.of(),
-                LinkPolicy.INSIDE_ONLY,
-                false,
-                false,
-                Map.of(),
-                false,
-                soak,
-                false,
-                false,
-                null,
-                PushConsent.OF_SCRIPT));
+        agents.push(PushRequest.of(source, PushTarget.parse("app").withStrategy(soak))
+                .build());
         tracker.assign(APP, "canary", 0, true);
         awaitReport("live");
         Map<String, Object> first = tracker.lastReport();

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Seeds;
 import dev.fileswarm.agent.content.tree.TreeChanges;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -186,7 +186,9 @@ class TeamWorkTest {
         private void push(boolean ifCurrent) throws Exception {
             log("pushes" + (ifCurrent ? " if current" : ""));
             if (publisher != null) download("", false);
-            PushRequest request = request(ARTIFACT).with(new PushConsent(true, ifCurrent, null));
+            PushRequest request = request(ARTIFACT).toBuilder()
+                    .flag(Flag.IF_CURRENT, ifCurrent)
+                    .build();
             List<String> dropped = model.droppedBy(expected, disk());
             if (ifCurrent && !dropped.isEmpty()) {
                 assertThat(TeamModel.namedIn(
@@ -209,7 +211,9 @@ class TeamWorkTest {
 
         private void pushWithoutName() {
             log("pushes without a name");
-            PushRequest request = request(folder.getFileName().toString()).with(new PushConsent(false, false, null));
+            PushRequest request = request(folder.getFileName().toString()).toBuilder()
+                    .flag(Flag.DEFAULT_NAME)
+                    .build();
             assertThat(failureOf(() -> trees().push(request, NOBODY)).code()).isEqualTo("private-files");
         }
 
@@ -263,7 +267,7 @@ class TeamWorkTest {
         }
 
         private PushRequest request(String artifact) {
-            return new PushRequest(folder.toString(), artifact, "", List.of(), LinkPolicy.INSIDE_ONLY, false, false);
+            return PushRequest.of(folder, PushTarget.parse(artifact)).build();
         }
 
         private TreesService trees() throws Exception {

@@ -4,10 +4,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.fileswarm.agent.content.tree.TreeId;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
@@ -63,7 +63,7 @@ public final class TreeAgents implements AutoCloseable {
 
     /** Pushes as anna, and waits until the tracker knows that she holds it. */
     public PushReport push(Path source, String name) throws Exception {
-        return push(new PushRequest(source.toString(), name, "", List.of(), LinkPolicy.INSIDE_ONLY, false, false));
+        return push(PushRequest.of(source, PushTarget.parse(name)).build());
     }
 
     PushReport push(PushRequest request) throws Exception {

@@ -15,7 +15,9 @@ import dev.fileswarm.agent.content.tree.HostileTree;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchHandle;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -383,8 +385,9 @@ class TreeDownloadsTest {
         Path source = new TestTree().link("python", "/usr/bin/python3").writeFolder(folder.resolve("source"));
         assertThat(failureOf(() -> agents.push(source, "venv")).advice().text())
                 .contains("--follow-links", "--outside-links");
-        ArtifactVersion version = agents.push(new PushRequest(
-                        source.toString(), "venv", "", List.of(), LinkPolicy.KEEP_OUTSIDE, false, false))
+        ArtifactVersion version = agents.push(PushRequest.of(source, PushTarget.parse("venv"))
+                        .options(new PushOptions(List.of(), LinkPolicy.KEEP_OUTSIDE, false))
+                        .build())
                 .version();
         assertThat(failureOf(() -> ben.fetch(request(version, target), NOBODY)).code())
                 .isEqualTo("unsafe-link");
@@ -398,8 +401,9 @@ class TreeDownloadsTest {
     void followed_links_arrive_as_files() throws Exception {
         new TestTree().file("blob", "weights").writeFolder(folder.resolve("blobs"));
         Path source = new TestTree().link("model.bin", "../blobs/blob").writeFolder(folder.resolve("source"));
-        ArtifactVersion version = agents.push(
-                        new PushRequest(source.toString(), "hub", "", List.of(), LinkPolicy.FOLLOW, false, false))
+        ArtifactVersion version = agents.push(PushRequest.of(source, PushTarget.parse("hub"))
+                        .options(new PushOptions(List.of(), LinkPolicy.FOLLOW, false))
+                        .build())
                 .version();
 
         ben.fetch(request(version, target), NOBODY);

@@ -6,7 +6,9 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,8 +97,9 @@ class UnflushedSnapshotsTest extends SubscriberFixture {
     }
 
     private ArtifactVersion pushSnapshot() throws Exception {
-        return agents.push(
-                        new PushRequest(source.toString(), "app", "", List.of(), LinkPolicy.INSIDE_ONLY, true, false))
+        return agents.push(PushRequest.of(source, PushTarget.parse("app"))
+                        .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, true))
+                        .build())
                 .version();
     }
 

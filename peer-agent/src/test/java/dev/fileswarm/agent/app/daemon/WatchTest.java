@@ -9,7 +9,9 @@ import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -152,7 +154,7 @@ class WatchTest {
         Files.setPosixFilePermissions(docs.resolve("a.txt"), PosixFilePermissions.fromString("rw-------"));
         List<AgentEvent> events = new CopyOnWriteArrayList<>();
 
-        anna().watch(request(), 5, events::add);
+        anna().push(request().toBuilder().watchKeep(5).build(), events::add);
 
         assertThat(events.toString()).contains("lacks the changes to a.txt");
         writers.forEach(Process::destroy);
@@ -246,9 +248,7 @@ class WatchTest {
         Files.writeString(bens.resolve("sub/b.txt"), "Ben's");
         ArtifactVersion his = agents.agent("ben")
                 .trees()
-                .push(
-                        new PushRequest(bens.toString(), DOCS, "", List.of(), LinkPolicy.INSIDE_ONLY, false, false),
-                        NOBODY)
+                .push(PushRequest.of(bens, PushTarget.parse(DOCS)).build(), NOBODY)
                 .version();
         write("a.txt", "Anna's");
         awaitProblem("ben has pushed anna/docs:v2");
@@ -274,16 +274,10 @@ class WatchTest {
 
     @Test
     void a_single_file_is_watched_until_its_version_is_withdrawn() throws Exception {
-        anna().watch(
-                        new PushRequest(
-                                docs.resolve("a.txt").toString(),
-                                "docs",
-                                "",
-                                List.of(),
-                                LinkPolicy.INSIDE_ONLY,
-                                false,
-                                false),
-                        5,
+        anna().push(
+                        PushRequest.of(docs.resolve("a.txt"), PushTarget.parse("docs"))
+                                .watchKeep(5)
+                                .build(),
                         NOBODY);
         write("a.txt", "second");
         awaitVersion(2, State.CURRENT);
@@ -303,11 +297,13 @@ class WatchTest {
     }
 
     private PushRequest request(String... exclude) {
-        return new PushRequest(docs.toString(), "docs", "", List.of(exclude), LinkPolicy.INSIDE_ONLY, false, false);
+        return PushRequest.of(docs, PushTarget.parse("docs"))
+                .options(new PushOptions(List.of(exclude), LinkPolicy.INSIDE_ONLY, false))
+                .build();
     }
 
     private void watch(int keep) throws Exception {
-        anna().watch(request(), keep, NOBODY);
+        anna().push(request().toBuilder().watchKeep(keep).build(), NOBODY);
         awaitVersion(1, State.CURRENT);
     }
 

@@ -8,7 +8,9 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
@@ -36,8 +38,9 @@ class WorkingCopyRecordsTest extends SubscriberFixture {
 
     @Test
     void a_push_that_was_served_but_not_recorded_keeps_its_tag_and_options() throws Exception {
-        PushRequest request =
-                new PushRequest(source.toString(), "app:beta", "", List.of("lib"), LinkPolicy.FOLLOW, false, false);
+        PushRequest request = PushRequest.of(source, PushTarget.parse("app:beta"))
+                .options(new PushOptions(List.of("lib"), LinkPolicy.FOLLOW, false))
+                .build();
         agents.push(request);
 
         dropRecords("anna");

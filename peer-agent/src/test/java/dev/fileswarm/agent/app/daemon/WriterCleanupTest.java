@@ -3,8 +3,10 @@ package dev.fileswarm.agent.app.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +29,9 @@ class WriterCleanupTest extends SubscriberFixture {
         agents.agent("anna").trees().addWriter("app", "ben");
         for (String text : List.of("one", "two", "three")) {
             Files.writeString(source.resolve("name"), text);
-            PushRequest request =
-                    new PushRequest(source.toString(), APP, "", List.of(), LinkPolicy.INSIDE_ONLY, true, false);
+            PushRequest request = PushRequest.of(source, PushTarget.parse(APP))
+                    .options(new PushOptions(List.of(), LinkPolicy.INSIDE_ONLY, true))
+                    .build();
             PushReport report = ben.trees().push(request, TreeAgents.NOBODY);
             trees.add(report.version().tree());
             snapshots.add(Path.of(report.servedFrom()));

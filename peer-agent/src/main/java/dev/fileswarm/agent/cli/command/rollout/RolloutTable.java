@@ -13,6 +13,7 @@ import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot.Standing;
 import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.agent.tracker.artifact.Subscriber;
+import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ final class RolloutTable {
     static final int SCREEN_ROWS = 15;
 
     private static final int CHECK_ROWS = 2;
+    private static final int SHORT_REASON_CELLS = 24;
     private static final String GAP = "  ";
 
     private record Column(String title, Function<Subscriber, String> cell) {}
@@ -80,7 +82,8 @@ final class RolloutTable {
             String reason = one.explanation();
             if (reason == null || Standing.of(one) != Standing.STAGED) continue;
             List<String> log = ReasonLines.usefulLines(reason);
-            if (log.isEmpty() && !reason.contains(" check ")) continue;
+            boolean isStarting = one.health() != null && one.health().is(Health.Status.STARTING);
+            if (log.isEmpty() && (!isStarting || TextWidth.of(reason) <= SHORT_REASON_CELLS)) continue;
             return Stream.concat(
                             WordWrap.lines(one.peer() + ": " + ReasonLines.cause(reason), cells).stream()
                                     .limit(CHECK_ROWS),

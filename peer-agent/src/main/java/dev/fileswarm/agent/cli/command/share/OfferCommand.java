@@ -14,11 +14,10 @@ import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -141,15 +140,9 @@ public final class OfferCommand extends Command {
             Path path = Path.of(text);
             boolean isFolder = Files.isDirectory(path);
             if (isFolder && !isMeantForFiles && folders.prefersPush(path)) {
-                PushRequest request = new PushRequest(
-                                text,
-                                PushCommand.artifactName(path, null),
-                                "",
-                                List.of(),
-                                LinkPolicy.INSIDE_ONLY,
-                                false,
-                                false)
-                        .with(new PushConsent(false, false, null));
+                PushRequest request = PushRequest.of(path, PushCommand.target(path, null))
+                        .flag(Flag.DEFAULT_NAME)
+                        .build();
                 long startNanos = System.nanoTime();
                 PushReport report = PushCommand.push(this, request, limits);
                 PushLines.printResult(invocation(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));

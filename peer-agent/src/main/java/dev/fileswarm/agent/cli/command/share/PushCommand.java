@@ -19,17 +19,15 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.content.tree.scan.ScanOptions;
-import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.PushConsent;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
-import dev.fileswarm.agent.sharing.tree.share.SnapshotAdvice;
 import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.agent.tracker.http.Effect;
@@ -179,36 +177,36 @@ public final class PushCommand extends Command implements Resumable {
         PushSource input = PushSource.of(
                 invocation(),
                 path,
-                name == null ? null : target(path),
+                name == null ? null : target(path, name),
                 spec.commandLine().getParseResult());
         Path source = input.path();
         LinkPolicy links = scan.links(outsideLinks ? LinkPolicy.KEEP_OUTSIDE : LinkPolicy.INSIDE_ONLY);
         List<String> exclude = scan.excludeIn(source, this);
-        ScanOptions options = FolderScans.options(exclude, links);
+        FolderScans.options(exclude, links); // fails for a malformed pattern
         boolean setsReaders = !readers.readers().isEmpty();
-        PushRequest request = new PushRequest(
-                source.toString(),
-                target(source),
-                message,
-                exclude,
-                links,
-                snapshot || input.isPiped(),
-                rehash,
-                Map.of(),
-                /* move= */ input.isPiped(),
-                rolloutOptions.strategy(),
-                allowEmpty,
-                strict,
-                reusedPath(),
-                new PushConsent(name != null, ifCurrent, null, setsReaders ? readers.readers() : null));
+        keep.check(dryRun, output());
+        PushRequest request = PushRequest.of(source, target(source, name).withStrategy(rolloutOptions.strategy()))
+                .message(message)
+                .options(new PushOptions(exclude, links, snapshot || input.isPiped()))
+                .flag(Flag.MOVE, input.isPiped())
+                .flag(Flag.REHASH, rehash)
+                .flag(Flag.ALLOW_EMPTY, allowEmpty)
+                .flag(Flag.STRICT, strict)
+                .flag(Flag.IF_CURRENT, ifCurrent)
+                .flag(Flag.DEFAULT_NAME, name == null)
+                .reuse(reusedPath())
+                .readers(readers.readers())
+                .watchKeep(watch.keeping(keep.keep))
+                .build();
         Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
         watch.check(invocation());
-        keep.check(dryRun, output());
-        if (dryRun) return input.use(request, () -> new PushDryRun(invocation(), setsReaders).run(request, options));
+        if (dryRun) return input.use(request, () -> new PushDryRun(invocation(), request).run(name));
         limits.requireSense();
         limits.requireNoAgent(agent());
         Optional<ReaderList> formerReaders = setsReaders
-                ? agent().start(limits).readers().checkReplace(request.name(), readers.readers())
+                ? agent().start(limits)
+                        .readers()
+                        .checkReplace(request.target().artifact().toString(), readers.readers())
                 : Optional.empty();
         if (!setsReaders && name != null) new RecipientQuestion(invocation()).beforePush(path, name, limits);
         input.checkTarget(request, limits);
@@ -218,7 +216,7 @@ public final class PushCommand extends Command implements Resumable {
             ReaderOptions.reportAfterPush(agent().start(limits), report.version(), formerReaders, output());
         if (report.created()
                 && report.version().number() == 1
-                && !request.name().contains("/")) {
+                && request.target().owner() == null) {
             new ArtifactLookup(invocation()).noteNamesakes(report.version());
         }
         if (report.created() && report.version().number() == 1) noteOwnerKey(report.version());
@@ -230,9 +228,8 @@ public final class PushCommand extends Command implements Resumable {
         Map<String, Object> fields = PushLines.fields(request, report);
         fields.putAll(watch.announce(output(), request, report));
         fields.putAll(keep.prune(invocation(), report.version().artifact()));
-        RolloutId rollout =
-                RolloutId.of(report.version(), PushTarget.parse(request.name()).tag(), report.counter());
-        if (!request.strategy().equals(Strategy.NONE)) {
+        RolloutId rollout = RolloutId.of(report.version(), request.target().tag(), report.counter());
+        if (!request.target().strategy().equals(Strategy.NONE)) {
             if (!report.moved())
                 output().note(rollout.reference() + " is already v" + rollout.version()
                         + "; no new rollout was started");
@@ -257,30 +254,24 @@ public final class PushCommand extends Command implements Resumable {
 
     private PushReport pushMakingRoom(PushRequest request) throws IOException, AgentException, InterruptedException {
         try {
-            return push(this, request, limits, watch.call(keep.keep));
+            return push(this, request, limits);
         } catch (AgentException e) {
-            Reference artifact = PushTarget.parse(request.name()).reference().withSelector(Reference.Tag.LATEST);
+            Reference artifact = request.target().artifact();
             if (!e.code().equals(ProblemCode.TOO_MANY) || !keep.makeRoom(invocation(), artifact)) throw e;
-            return push(this, request, limits, watch.call(keep.keep));
+            return push(this, request, limits);
         }
     }
 
     /** Pushes through an agent that keeps running, and prints its notes. */
     static PushReport push(Command command, PushRequest request, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
-        return push(command, request, limits, TreesService::push);
-    }
-
-    private static PushReport push(Command command, PushRequest request, LimitOptions limits, PushQuestion.Call call)
-            throws IOException, AgentException, InterruptedException {
         Output output = command.output();
         AgentReporter reporter = new AgentReporter(output);
         AtomicReference<AgentEvent.@Nullable Note> recommendation = new AtomicReference<>();
         PushReport report = PushQuestion.push(
-                command.invocation(), command.agent().start(limits).trees(), call, request, event -> {
-                    if (event instanceof AgentEvent.Note note
-                            && SnapshotAdvice.isRecommendation(note.text())
-                            && !output.isJson()) recommendation.set(note);
+                command.invocation(), command.agent().start(limits).trees(), request, event -> {
+                    if (event instanceof AgentEvent.Note note && note.recommendsSnapshot() && !output.isJson())
+                        recommendation.set(note);
                     else reporter.on(event);
                 });
         output.progress("");
@@ -309,29 +300,16 @@ public final class PushCommand extends Command implements Resumable {
                 .command("join 'LINK' --name " + first.owner() + " --key FILE"));
     }
 
-    private String target(Path source) {
-        if (name == null) return artifactName(source, null);
-        try {
-            PushTarget.parse(name);
-            return name;
-        } catch (IllegalArgumentException e) {
-            throw invalidName(e);
-        }
-    }
-
     /** The given name, or else the base name of the source. */
-    static String artifactName(Path source, @Nullable String given) {
+    static PushTarget target(Path source, @Nullable String given) {
         try {
-            return new ArtifactName(given != null ? given : Objects.toString(source.getFileName(), "")).value();
+            return PushTarget.parse(
+                    given != null ? given : new ArtifactName(Objects.toString(source.getFileName(), "")).value());
         } catch (IllegalArgumentException e) {
-            throw invalidName(e);
+            throw new CommandFailure(
+                    ErrorCode.BAD_REFERENCE,
+                    e.getMessage(),
+                    Advice.of("give a name without a version number: ").command("push PATH [OWNER/]NAME[:TAG]"));
         }
-    }
-
-    private static CommandFailure invalidName(IllegalArgumentException cause) {
-        return new CommandFailure(
-                ErrorCode.BAD_REFERENCE,
-                cause.getMessage(),
-                Advice.of("give a name without a version number: ").command("push PATH [OWNER/]NAME[:TAG]"));
     }
 }

@@ -2,95 +2,99 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
+import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.TreeRows;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.scan.ListedEntry;
-import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Lists what a push would take, and makes its checks. */
+/** Prints what a push would take, and its warnings. */
 @NullMarked
-record PushDryRun(Invocation invocation, boolean setsReaders) {
-    ExitStatus run(PushRequest request, ScanOptions options) throws IOException, AgentException, InterruptedException {
-        ScanSummary summary = TreeScanner.dryRun(Path.of(request.path()), options, this::print);
-        PushLines.printLeftOut(invocation.output(), summary);
-        String shrinkage = previewShrinkage(request, summary).orElse(null);
-        previewConcerns(request).forEach(invocation.output()::warn);
-        PushWarnings.report(request, summary, setsReaders, shrinkage, invocation.output()::warn);
-        invocation.output().done("would push " + request.name() + ": " + PushLines.totals(summary));
+record PushDryRun(Invocation invocation, PushRequest request) {
+    /** @param name as the user has typed it; null for the default */
+    ExitStatus run(@Nullable String name) throws IOException, AgentException, InterruptedException {
+        Output output = invocation.output();
+        Optional<PushPreview> preview = askAgent();
+        ScanSummary summary = preview.isPresent()
+                ? preview.get().summary()
+                : TreeScanner.dryRun(Path.of(request.path()), FolderScans.like(request.options()), this::print);
+        PushLines.printLeftOut(output, summary);
+        PushWarnings.report(
+                request,
+                preview.isPresent()
+                        ? preview.get().warnings()
+                        : PushWarnings.of(request, summary, !request.readers().isEmpty(), currentVersion()),
+                output::warn);
+        String artifact = request.target().name().value();
+        output.done("would push " + Objects.requireNonNullElse(name, artifact) + ": " + PushLines.totals(summary));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("dryRun", true);
-        fields.put("name", PushTarget.parse(request.name()).name().value());
+        fields.put("name", artifact);
         fields.putAll(PushLines.fields(summary));
-        invocation.output().result(fields);
+        output.result(fields);
         return ExitStatus.OK;
     }
 
-    /** Only an agent can check the folder's history. It hashes the changed files for that, so it is asked only if there is one. */
-    private List<String> previewConcerns(PushRequest request) throws IOException, AgentException, InterruptedException {
-        if (request.consent().ifCurrent())
-            return concerns(invocation.agent().start(new LimitOptions()).trees(), request);
-        return invocation
-                .agent()
-                .read(
-                        agent -> {
-                            try {
-                                TreesService trees = agent.trees();
-                                boolean hasHistory =
-                                        !trees.foldersAt(request.path()).isEmpty()
-                                                || !trees.privateArtifactsAt(request.path())
-                                                        .isEmpty();
-                                return hasHistory ? concerns(trees, request) : List.of();
-                            } catch (AgentException e) {
-                                if (e.is(ErrorCode.PRIVATE_FILES)) throw e;
-                                invocation.output().note("not compared with the folder's history: " + e.getMessage());
-                                return List.of();
-                            }
-                        },
-                        _ -> List.of());
+    /** The agent hashes the changed files, so it is asked only if it has a record to compare them with. */
+    private Optional<PushPreview> askAgent() throws IOException, AgentException, InterruptedException {
+        if (request.has(Flag.IF_CURRENT))
+            return preview(invocation.agent().start(new LimitOptions()).trees());
+        return invocation.agent().read(agent -> previewIfRecorded(agent.trees()), _ -> Optional.empty());
     }
 
-    private List<String> concerns(TreesService trees, PushRequest request)
+    private Optional<PushPreview> previewIfRecorded(TreesService trees)
             throws IOException, AgentException, InterruptedException {
-        return trees.previewPush(request, setsReaders, _ -> {}).concerns();
-    }
-
-    /** Runs the agent's {@link ShrinkGuard} here, if the tracker can be asked: a dry run needs no tracker. */
-    private Optional<String> previewShrinkage(PushRequest request, ScanSummary summary)
-            throws IOException, AgentException {
-        Optional<PeerName> self = invocation.member().name();
-        if (self.isEmpty()) return Optional.empty();
-        SignedVersion current;
         try {
-            current = invocation
-                    .member()
-                    .read(tracker -> new ShrinkGuard(tracker.artifacts(), self.get()).current(request));
-        } catch (TrackerException | CommandFailure e) {
-            invocation.output().note("not compared with the tag's current version: " + e.getMessage());
+            boolean hasRecord = !trees.foldersAt(request.path()).isEmpty()
+                    || !trees.privateArtifactsAt(request.path()).isEmpty();
+            return hasRecord ? preview(trees) : Optional.empty();
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.PRIVATE_FILES) || e.is(ErrorCode.EMPTY_PUSH)) throw e;
+            invocation.output().note("not compared with the folder's history: " + e.getMessage());
             return Optional.empty();
         }
-        return Optional.ofNullable(ShrinkGuard.check(request, summary, current));
+    }
+
+    private Optional<PushPreview> preview(TreesService trees) throws IOException, AgentException, InterruptedException {
+        return Optional.of(trees.previewPush(request, this::print, _ -> {}));
+    }
+
+    /** Null also if the tracker cannot be asked: a dry run needs none. */
+    private @Nullable SignedVersion currentVersion() throws IOException {
+        Optional<PeerName> self = invocation.member().name();
+        if (self.isEmpty()) return null;
+        try {
+            return invocation
+                    .member()
+                    .read(tracker -> new ShrinkGuard(tracker.artifacts(), self.get()).current(request.target()));
+        } catch (TrackerException | CommandFailure e) {
+            invocation.output().note("not compared with the tag's current version: " + e.getMessage());
+            return null;
+        }
     }
 
     private void print(ListedEntry entry) {

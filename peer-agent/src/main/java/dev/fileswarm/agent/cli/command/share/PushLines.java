@@ -15,7 +15,6 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.Reference;
@@ -39,7 +38,7 @@ final class PushLines {
         Output output = invocation.output();
         ArtifactVersion version = report.version();
         printLeftOut(output, report.summary());
-        if (!request.snapshot()
+        if (!request.options().snapshot()
                 && report.cached() != CacheCoverage.ALL_FILES
                 && PushAdvice.SERVED_IN_PLACE.claim(invocation, version)) {
             String risk = switch (report.cached()) {
@@ -71,7 +70,7 @@ final class PushLines {
         Output output = invocation.output();
         ArtifactVersion version = report.version();
         ScanSummary summary = report.summary();
-        Reference.Tag tag = PushTarget.parse(request.name()).tag();
+        Reference.Tag tag = request.target().tag();
 
         output.line((report.created() ? "pushed " : "unchanged ") + version.reference() + "  " + totals(summary) + " ("
                 + Sizes.of(report.bytesRead()) + " read)" + output.wording(", took " + Times.elapsed(took), ""));
@@ -100,14 +99,14 @@ final class PushLines {
 
     /** Says how other machines download the version. */
     static void printGetHint(Output output, PushRequest request, PushReport report) {
-        Reference.Tag tag = PushTarget.parse(request.name()).tag();
+        Reference.Tag tag = request.target().tag();
         output.line("on other machines: " + getCommand(tag, report)); // not done(), which adds this home's options
     }
 
     /** The fields of the JSON result. */
     static Map<String, Object> fields(PushRequest request, PushReport report) {
         ArtifactVersion version = report.version();
-        Reference.Tag tag = PushTarget.parse(request.name()).tag();
+        Reference.Tag tag = request.target().tag();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("reference", version.reference());
         fields.put("owner", version.owner());

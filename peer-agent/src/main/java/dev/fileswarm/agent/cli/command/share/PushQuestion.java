@@ -19,18 +19,11 @@ import org.jspecify.annotations.NullMarked;
 final class PushQuestion {
     private PushQuestion() {}
 
-    /** One of the agent's ways to push. */
-    interface Call {
-        PushReport push(TreesService trees, PushRequest request, AgentListener listener)
-                throws IOException, AgentException, InterruptedException;
-    }
-
     /** A script is only warned. */
-    static PushReport push(
-            Invocation invocation, TreesService trees, Call call, PushRequest request, AgentListener listener)
+    static PushReport push(Invocation invocation, TreesService trees, PushRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
         Confirmation confirmation = new Confirmation(invocation);
-        if (!confirmation.isInteractive()) return call.push(trees, request, listener);
+        if (!confirmation.isInteractive()) return trees.push(request, listener);
         List<String> shown = new CopyOnWriteArrayList<>();
         AgentListener recording = event -> {
             if (event instanceof AgentEvent.Warning warning) shown.add(warning.text());
@@ -38,7 +31,8 @@ final class PushQuestion {
         };
         while (true) {
             try {
-                return call.push(trees, request.with(request.consent().accepting(shown)), recording);
+                return trees.push(
+                        request.toBuilder().accepted(List.copyOf(shown)).build(), recording);
             } catch (AgentException e) {
                 if (!e.is(ErrorCode.NOT_CONFIRMED) || !confirmation.ask("Push anyway?")) throw e;
             }

@@ -6,11 +6,11 @@ import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.process.Answers;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
-import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ record PushSource(Invocation invocation, Path path, boolean isPiped) {
     }
 
     /** Checks the operands, and reads nothing yet. */
-    static PushSource of(Invocation invocation, Path given, @Nullable String name, ParseResult arguments) {
+    static PushSource of(Invocation invocation, Path given, @Nullable PushTarget target, ParseResult arguments) {
         Path path = invocation.surroundings().resolveForAgent(given);
         boolean isDash = given.equals(STANDARD_INPUT);
         if (Files.exists(path)) {
@@ -47,34 +47,32 @@ record PushSource(Invocation invocation, Path path, boolean isPiped) {
                         option + " does not apply to standard input", "leave it out, or push a path");
         }
         Advice example = Advice.of("tar c docs | ").command("push - docs.tar");
-        if (name == null) throw CommandFailure.usage("a push from standard input needs a NAME", example);
+        if (target == null) throw CommandFailure.usage("a push from standard input needs a NAME", example);
         Answers answers = invocation.surroundings().answers();
         if (answers.isPerson() || answers.isShell())
             throw CommandFailure.usage("\"-\" means standard input, but nothing is piped into this command", example);
-        return new PushSource(
-                invocation,
-                PipedFile.pathIn(invocation.home(), PushTarget.parse(name).name()),
-                /* isPiped= */ true);
+        return new PushSource(invocation, PipedFile.pathIn(invocation.home(), target.name()), /* isPiped= */ true);
     }
 
     /** Fails before a pipe is consumed, if the push would be refused whatever it has. */
     void checkTarget(PushRequest request, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
         if (!isPiped) return;
-        PushTarget target = PushTarget.parse(request.name());
-        String artifact = target.reference().withSelector(Reference.Tag.LATEST).toString();
+        PushTarget target = request.target();
+        String artifact = target.artifact().toString();
         invocation
                 .agent()
                 .start(limits)
                 .trees()
-                .checkRollout(new RolloutRequest(artifact, target.tag().name(), request.strategy()));
+                .checkRollout(new RolloutRequest(
+                        artifact, target.tag().name(), request.target().strategy()));
     }
 
     /** Runs the work while the path has the data. */
     <T> T use(PushRequest request, Use<T> work) throws IOException, AgentException, InterruptedException {
         if (!isPiped) return work.run();
         try (PipedFile file = PipedFile.reserve(path)) {
-            if (file.fill(invocation.surroundings().in(), invocation.output()) == 0 && !request.allowEmpty())
+            if (file.fill(invocation.surroundings().in(), invocation.output()) == 0 && !request.has(Flag.ALLOW_EMPTY))
                 throw new CommandFailure(
                         ErrorCode.EMPTY_PUSH,
                         "nothing was pushed, because standard input is empty",

@@ -5,10 +5,8 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.protocol.name.Reference;
 import java.util.Map;
@@ -34,10 +32,10 @@ final class WatchOption {
                     "leave out --watch, or run it on a machine that has joined the cluster");
     }
 
-    PushQuestion.Call call(@Nullable Integer keep) {
-        if (!isSet) return TreesService::push;
-        return (trees, request, listener) ->
-                trees.watch(request, Objects.requireNonNullElse(keep, WatchStatus.DEFAULT_KEEP), listener);
+    /** See {@link PushRequest#watchKeep}. */
+    @Nullable
+    Integer keeping(@Nullable Integer keep) {
+        return isSet ? Objects.requireNonNullElse(keep, WatchStatus.DEFAULT_KEEP) : null;
     }
 
     /** Says what happens from now on, and returns the fields for the push's result. */
@@ -48,8 +46,7 @@ final class WatchOption {
                 .command("withdraw " + ShellWord.of(artifact)));
         output.done(Advice.of("to keep a copy current on another machine: ")
                 .commandForOthers("subscribe "
-                        + ShellWord.of(artifact.withSelector(
-                                PushTarget.parse(request.name()).tag())) + " --into "
+                        + ShellWord.of(artifact.withSelector(request.target().tag())) + " --into "
                         + ShellWord.of(report.version().name())
                         + (report.summary().hasOutsideLinks() ? " --outside-links" : "")));
         return Map.of("watching", true);

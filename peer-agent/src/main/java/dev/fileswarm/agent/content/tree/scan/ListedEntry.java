@@ -9,7 +9,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
  * @param sizeBytes 0 for a folder or a link
  */
 public record ListedEntry(String path, FileStatus.Kind kind, long sizeBytes) {
-    static ListedEntry of(TreeEntry entry) {
+    public static ListedEntry of(TreeEntry entry) {
         return switch (entry) {
             case TreeEntry.Folder folder -> new ListedEntry(folder.path(), FileStatus.Kind.FOLDER, 0);
             case TreeEntry.File file -> new ListedEntry(file.path(), FileStatus.Kind.FILE, file.sizeBytes());

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -74,7 +75,7 @@ final class TargetHistory implements Closeable {
     BaseFiles openBase(HashProgress progress) throws AgentException, IOException, InterruptedException {
         Path path = request.target().toRealPath();
         mode = request.destination().force() ? FolderEvent.Mode.OVERWRITTEN : FolderEvent.Mode.UPDATED;
-        Optional<Checkout> found = held.workingCopies().open(path, tree.artifact());
+        Optional<Checkout> found = held.folder(path, tree.artifact()).open();
         if (found.isEmpty() && part.path().isEmpty())
             found = held.workingCopies().recognize(path, tree.artifact(), progress);
         if (found.isEmpty()) return null;
@@ -116,6 +117,13 @@ final class TargetHistory implements Closeable {
     /** Whether the base is what was asked for. */
     boolean isCurrent() {
         return checkout != null && checkout.has(part);
+    }
+
+    /** Keeps pushes from reading a target that is half updated. */
+    KeyedLock.Held lock() throws IOException, InterruptedException {
+        return checkout == null
+                ? () -> {}
+                : held.folder(request.target().toRealPath(), tree.artifact()).lock();
     }
 
     /** Call this before the first file of the target is replaced. */

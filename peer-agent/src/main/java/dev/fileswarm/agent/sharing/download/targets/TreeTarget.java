@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SafeFileName;
@@ -325,15 +326,17 @@ final class TreeTarget implements JobTarget {
                 hashing(job, listener).as(StepProgress.CHECKING));
         long bytes = part.receivedBytes();
         listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
-        update.history().beginUpdate(arrival.indexFile());
-        part.finish(request.destination().force(), verified);
-        // The tree is in place, so it gets its record even if the download is cancelled now. Pruning depends on it.
-        FetchHandle<Boolean> seeding = FetchHandle.start(request.fileName(), _ -> {}, _ -> {
-            seeder.seed(arrival, staged, body.plan().edges().filter(verified::contains), manifest, patch);
-            return true;
-        });
-        seeding.awaitEnd();
-        seeding.await();
+        try (KeyedLock.Held _ = update.history().lock()) {
+            update.history().beginUpdate(arrival.indexFile());
+            part.finish(request.destination().force(), verified);
+            // The tree is in place, so it gets its record even if the download is cancelled now. Pruning depends on it.
+            FetchHandle<Boolean> seeding = FetchHandle.start(request.fileName(), _ -> {}, _ -> {
+                seeder.seed(arrival, staged, body.plan().edges().filter(verified::contains), manifest, patch);
+                return true;
+            });
+            seeding.awaitEnd();
+            seeding.await();
+        }
     }
 
     private JobResult delivered(FetchReport ofBody, TreeDownload download, FileProgress files, TreeIndex index) {

@@ -54,7 +54,7 @@ public record BucketImport(Importer importer, ObjectStore store, BucketPath sour
                     .limit(2)
                     .toList();
             Result gathered = gather(folder, scope, snapshots);
-            PushReport pushed = importer.push(gathered.draft(), target, scope);
+            PushReport pushed = importer.push(gathered.draft(), target);
             folder.delete();
             return new ImportReport(
                     pushed.version(),

@@ -40,6 +40,10 @@ public final class HeldTrees {
         this.trees = trees;
     }
 
+    public LocalFolder folder(Path realPath, String artifact) {
+        return new LocalFolder(trees, realPath, artifact);
+    }
+
     public WorkingCopies workingCopies() {
         return trees.workingCopies();
     }

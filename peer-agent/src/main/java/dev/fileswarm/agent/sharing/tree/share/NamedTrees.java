@@ -59,14 +59,6 @@ public record NamedTrees(SharedTrees trees) {
         return withdrawn;
     }
 
-    /** Stops serving all that was pushed in place from a folder. */
-    public void withdrawPushed(String artifact, Path folder) {
-        trees.discardPending(entry -> entry.copy().isPushedInPlace(artifact, folder));
-        trees.all().stream()
-                .filter(tree -> tree.copy().isPushedInPlace(artifact, folder))
-                .forEach(trees::remove);
-    }
-
     /** Fails if the words name a snapshot, which {@link #withdraw} has left alone. */
     public void requireNoSnapshot(List<String> words) throws AgentException {
         for (TreeCopy copy : copies().toList()) {

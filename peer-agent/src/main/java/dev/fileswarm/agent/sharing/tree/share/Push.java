@@ -22,9 +22,9 @@ import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.service.artifact.PublishedVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
-import dev.fileswarm.agent.service.artifact.ShrinkGuard;
+import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
@@ -34,10 +34,10 @@ import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.sharing.artifact.PublishListener;
 import dev.fileswarm.agent.sharing.artifact.TagMoves;
 import dev.fileswarm.agent.sharing.artifact.VersionDraft;
+import dev.fileswarm.agent.sharing.tree.work.Checkout;
 import dev.fileswarm.agent.sharing.tree.work.Lineage;
 import dev.fileswarm.agent.sharing.tree.work.PushReview;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
-import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import dev.fileswarm.protocol.signing.Scope;
@@ -47,6 +47,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class Push implements AutoCloseable {
     private final PushRequest request;
     private final PushTarget target;
     private final Path source;
-    private final boolean isPrivate;
+    private final Optional<String> salt;
     private final PushSupervisor supervisor;
     private final AgentListener listener;
     private final HashProgress progress;
@@ -84,7 +85,6 @@ final class Push implements AutoCloseable {
             SharedTrees trees,
             PatchBases patchBases,
             PushRequest request,
-            PushTarget target,
             Path source,
             Optional<String> salt,
             PushSupervisor supervisor,
@@ -93,41 +93,35 @@ final class Push implements AutoCloseable {
         this.trees = trees;
         this.earlierCopies = new EarlierCopies(trees);
         this.request = request;
-        this.target = target;
+        this.target = request.target();
         this.source = source;
-        this.isPrivate = salt.isPresent();
+        this.salt = salt;
         this.supervisor = supervisor;
         this.listener = listener;
         this.progress = new HashingEvents(target.name().value(), listener);
         this.previous = earlierCopies.previousScan(source);
-        this.folder = trees.createFolder(isPrivate);
+        this.folder = trees.createFolder(salt.isPresent());
         this.flush = new SnapshotFlush(folder);
         this.patch = new PushPatch(patchBases, request, salt, folder, progress);
+    }
+
+    Optional<String> salt() {
+        return salt;
     }
 
     TreeMetadata metadata() {
         return folder.metadata();
     }
 
-    /** Hashes the source. The same read fills the patch, and writes the snapshot. */
-    ScanResult scan(ScanOptions listing) throws IOException, InterruptedException {
-        ScanOptions options =
-                supervisor.prepare(listing, new StandIns(trees, source, folder)).withObserver(patch);
-        return request.snapshot() && !takesSource()
+    /** Hashes the source. Unless this is a dry run, the same read fills the patch, and writes the snapshot. */
+    ScanResult scan(ScanOptions listing, @Nullable Checkout checkout, boolean isDryRun)
+            throws AgentException, IOException, InterruptedException {
+        ScanOptions screened = supervisor.prepare(listing, checkout, new StandIns(trees, source, folder));
+        if (isDryRun) return TreeScanner.scan(source, screened, folder.metadata(), previous, progress);
+        ScanOptions options = screened.withObserver(patch);
+        return request.options().snapshot() && !takesSource()
                 ? scanWithSnapshot(options)
                 : TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
-    }
-
-    /** Reports the concerns about the folder's history and the safety warnings. Returns the finding of the {@link ShrinkGuard}. */
-    @Nullable
-    String review(ScanSummary summary, PushReview history, @Nullable SignedVersion current)
-            throws AgentException, IOException, InterruptedException {
-        String shrinkage = ShrinkGuard.check(request, summary, current);
-        supervisor.review(summary, current == null || current.files() == 0 ? null : shrinkage);
-        if (isOfUsersFolder()) history.examine(current == null ? null : ArtifactVersion.of(current), isPrivate);
-        history.requireConsent(this::warn);
-        PushWarnings.report(request, summary, isPrivate, shrinkage, this::warn);
-        return shrinkage;
     }
 
     /** Completes the copy's metadata durably, because subscribers look for a source as soon as the tag moves. */
@@ -135,7 +129,7 @@ final class Push implements AutoCloseable {
         folder.writeManifest(scan.manifest());
         patchName = patch.finish();
         if (takesSource() && scan.summary().isSingleFile()) linkToSnapshot();
-        if (!request.snapshot() && previous != null && scan.cuts() != null)
+        if (!request.options().snapshot() && previous != null && scan.cuts() != null)
             snapshotAdvice = SnapshotAdvice.of(previous, folder.metadata());
         folder.sync();
     }
@@ -149,7 +143,7 @@ final class Push implements AutoCloseable {
     }
 
     /** Records the copy as pending, and then sends the signed version and the tag's move to the tracker. */
-    PublishedVersion publish(ScanResult scan, PushReview history, TagMoves moves, Optional<String> salt)
+    PublishedVersion publish(ScanResult scan, PushReview review, TagMoves moves, Optional<String> salt)
             throws AgentException, IOException {
         ScanSummary summary = scan.summary();
         VersionDraft draft = new VersionDraft(
@@ -158,18 +152,18 @@ final class Push implements AutoCloseable {
                 summary.totalFileBytes(),
                 summary.fileCount(),
                 request.message(),
-                attributes(scan.cuts(), history.base(), salt));
+                attributes(scan.cuts(), review.base(), salt));
         try {
             return moves.publish(target, draft, new PublishListener() {
                 @Override
                 public void replacing(ArtifactVersion current) throws AgentException, IOException {
                     supervisor.replacing(current);
-                    reviewAgain(history, current);
+                    reviewAgain(review, current);
                 }
 
                 @Override
                 public boolean isConditional() {
-                    return request.consent().ifCurrent() || supervisor.kind() == TreeCopy.Watched.BY_WATCH;
+                    return request.has(Flag.IF_CURRENT) || supervisor.kind() == TreeCopy.Watched.BY_WATCH;
                 }
 
                 @Override
@@ -191,15 +185,14 @@ final class Push implements AutoCloseable {
         }
     }
 
-    /** Another writer may have pushed since {@link #review}. */
-    private void reviewAgain(PushReview history, ArtifactVersion current) throws AgentException, IOException {
+    /** Another writer may have pushed since the review. */
+    private void reviewAgain(PushReview review, ArtifactVersion current) throws AgentException, IOException {
         try {
-            if (isOfUsersFolder()) history.reexamine(current);
+            review.enforceAgainst(current, this::warn);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("comparing with " + current.reference());
         }
-        history.requireConsent(this::warn);
     }
 
     /** Serves and records the copy, in place of those that it makes obsolete. */
@@ -218,7 +211,8 @@ final class Push implements AutoCloseable {
 
     /** Fills the cache while the version already spreads. */
     void cache(ScanResult scan) {
-        if (!request.snapshot()) cached = trees.fillCache(folder, scan.summary().fileCount(), request.rehash());
+        if (!request.options().snapshot())
+            cached = trees.fillCache(folder, scan.summary().fileCount(), request.has(Flag.REHASH));
     }
 
     /** Waits until a large snapshot is durable, while the version already spreads. */
@@ -242,17 +236,16 @@ final class Push implements AutoCloseable {
     void advise(PublishedVersion published) throws IOException {
         patch.explanation()
                 .filter(_ -> published.created())
-                .or(() -> snapshotAdvice)
-                .map(AgentEvent.Note::new)
+                .or(() -> snapshotAdvice.map(text -> new AgentEvent.Note(text, /* recommendsSnapshot= */ true)))
                 .ifPresent(listener::on);
-        if (request.snapshot() && published.created())
+        if (request.options().snapshot() && published.created())
             SnapshotAdvice.ofGrowth(trees.pushed(), published.version())
                     .map(AgentEvent.Note::new)
                     .ifPresent(listener::on);
     }
 
-    PushReport report(ScanResult scan, PublishedVersion published, @Nullable String shrinkage) {
-        Path servedFrom = request.snapshot() ? folder.snapshot() : source;
+    PushReport report(ScanResult scan, PublishedVersion published, List<PushWarning> warnings) {
+        Path servedFrom = request.options().snapshot() ? folder.snapshot() : source;
         return new PushReport(
                 published.version(),
                 published.created(),
@@ -262,7 +255,7 @@ final class Push implements AutoCloseable {
                 scan.summary(),
                 servedFrom.toString(),
                 cached,
-                shrinkage,
+                warnings,
                 published.superseded(),
                 patchName
                         .filter(_ -> published.created())
@@ -284,13 +277,13 @@ final class Push implements AutoCloseable {
         }
     }
 
-    private void warn(String text) {
+    void warn(String text) {
         listener.on(new AgentEvent.Warning(text));
     }
 
     /** An import pushes a temporary folder, which has no history. */
     private boolean isOfUsersFolder() {
-        return !request.move();
+        return !request.has(Flag.MOVE);
     }
 
     private boolean isMoved() throws IOException {
@@ -299,7 +292,7 @@ final class Push implements AutoCloseable {
 
     /** Whether the source itself becomes the snapshot. */
     private boolean takesSource() throws IOException {
-        return request.move() && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
+        return request.has(Flag.MOVE) && Files.getFileStore(source).equals(Files.getFileStore(folder.path()));
     }
 
     private Map<String, String> attributes(@Nullable ContentId cuts, Lineage base, Optional<String> salt) {

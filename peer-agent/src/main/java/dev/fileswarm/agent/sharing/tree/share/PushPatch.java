@@ -12,8 +12,9 @@ import dev.fileswarm.agent.content.tree.scan.ScanObserver;
 import dev.fileswarm.agent.peer.delta.ZstdLibrary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.swarm.tree.patch.PatchName;
 import dev.fileswarm.agent.swarm.tree.patch.PatchPlan;
 import dev.fileswarm.agent.swarm.tree.patch.PatchWriter;
@@ -48,6 +49,7 @@ final class PushPatch implements ScanObserver, Closeable {
     private @Nullable PatchWriter writer;
     private boolean isExpected;
     private boolean isDense;
+    private boolean lacksSnapshot;
     private volatile @Nullable String problem;
 
     PushPatch(PatchBases bases, PushRequest request, Optional<String> salt, CopyFolder folder, HashProgress progress) {
@@ -79,8 +81,7 @@ final class PushPatch implements ScanObserver, Closeable {
     /** Returns why there is no patch; null if there will be one, or if that needs no explanation. */
     private @Nullable String start(TreeIndex draft, BlockReader body)
             throws AgentException, IOException, InterruptedException {
-        ArtifactVersion former =
-                bases.formerVersion(PushTarget.parse(request.name())).orElse(null);
+        ArtifactVersion former = bases.formerVersion(request.target()).orElse(null);
         if (former == null) return request.reuse() == null ? null : "the tag has no former version";
         baseNumber = former.number();
         String name = "v" + baseNumber;
@@ -93,15 +94,16 @@ final class PushPatch implements ScanObserver, Closeable {
         PatchPlan plan = new PatchPlan(draft, body, base.files());
         if (!plan.pays()) return whyNot(plan, name);
         long spareBytes = Files.getFileStore(folder.path()).getUsableSpace()
-                - (request.snapshot() && !request.move() ? draft.totalFileBytes() : 0);
+                - (request.options().snapshot() && !request.has(Flag.MOVE) ? draft.totalFileBytes() : 0);
         writer = new PatchWriter(plan, draftFile, spareBytes / 2);
         isDense = plan.isDense();
         return null;
     }
 
     private @Nullable String whyNot(PatchPlan plan, String name) {
+        lacksSnapshot = plan.isBaseEdited() && request.reuse() == null;
         if (plan.isBaseEdited())
-            return request.reuse() == null
+            return lacksSnapshot
                     ? "the files of " + name
                             + " have changed; push with --snapshot to keep each version as the next one's base"
                     : "files in " + request.reuse() + " are missing, or differ from those of " + name;
@@ -150,10 +152,11 @@ final class PushPatch implements ScanObserver, Closeable {
     }
 
     /** Why there is no patch, if the user would expect one. */
-    Optional<String> explanation() {
+    Optional<AgentEvent.Note> explanation() {
         return Optional.ofNullable(problem)
                 .filter(_ -> isExpected || writer != null)
-                .map(why -> "no patch (machines still reuse unchanged data): " + why);
+                .map(why ->
+                        new AgentEvent.Note("no patch (machines still reuse unchanged data): " + why, lacksSnapshot));
     }
 
     @Override

@@ -3,8 +3,11 @@ package dev.fileswarm.agent.sharing.tree.share;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.tree.work.Checkout;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Takes part in a push on behalf of a watch. An exception stops the push, and leaves the tag where it is. */
@@ -17,12 +20,13 @@ public interface PushSupervisor {
         return null;
     }
 
-    default ScanOptions prepare(ScanOptions options, StandIns standIns) {
+    default ScanOptions prepare(ScanOptions options, @Nullable Checkout checkout, StandIns standIns)
+            throws AgentException {
         return options;
     }
 
-    /** Judges the finished scan, and the warning that most of the tag's version is gone, if there is one. */
-    default void review(ScanSummary scan, @Nullable String shrinkage)
+    /** Judges the finished scan and its warnings. */
+    default void review(ScanSummary scan, List<PushWarning> warnings)
             throws AgentException, IOException, InterruptedException {}
 
     /** The tag is about to leave this version. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.sharing.people.AgentLog;
@@ -37,6 +38,7 @@ public final class SharedTrees implements AutoCloseable {
     private final List<SharedTree> served = new CopyOnWriteArrayList<>();
 
     private final PendingCopies pending = new PendingCopies();
+    private final KeyedLock<String> folderLocks = new KeyedLock<>();
     private final WorkingCopies workingCopies;
     private final CopyRecorder recorder;
     private volatile Runnable pushListener = () -> {};
@@ -76,6 +78,10 @@ public final class SharedTrees implements AutoCloseable {
 
     List<SharedTree> all() {
         return List.copyOf(served);
+    }
+
+    KeyedLock<String> folderLocks() {
+        return folderLocks;
     }
 
     public WorkingCopies workingCopies() {

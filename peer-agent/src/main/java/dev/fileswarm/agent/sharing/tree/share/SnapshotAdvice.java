@@ -26,11 +26,6 @@ public final class SnapshotAdvice {
 
     private SnapshotAdvice() {}
 
-    /** Whether a push's note recommends a snapshot. Every later push without one gets such a note too. */
-    public static boolean isRecommendation(String note) {
-        return note.contains(" with --snapshot");
-    }
-
     /** The advice for a push without a snapshot, given the previous push of the same path. */
     static Optional<String> of(TreeMetadata previous, TreeMetadata next) {
         try (TreeIndex before = TreeIndex.open(previous.index());

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.service.offer.Share;
@@ -73,7 +72,7 @@ public record TreeCopy(
             PushRequest request,
             @Nullable Watched watched) {
         return new TreeCopy(
-                request.snapshot() ? Origin.SNAPSHOT : Origin.PUSHED,
+                request.options().snapshot() ? Origin.SNAPSHOT : Origin.PUSHED,
                 version.owner() + "/" + version.name(),
                 version.number(),
                 version.tree(),
@@ -83,13 +82,11 @@ public record TreeCopy(
                 List.of(),
                 List.of(),
                 null,
-                !request.snapshot() && request.links() == LinkPolicy.FOLLOW,
+                !request.options().snapshot() && request.options().links() == LinkPolicy.FOLLOW,
                 0,
                 version.scope().toStored(),
                 new FolderEvent.Pushed(
-                        KnownVersion.of(version),
-                        PushTarget.parse(request.name()).tag().name(),
-                        request.options()),
+                        KnownVersion.of(version), request.target().tag().name(), request.options()),
                 watched);
     }
 
@@ -183,10 +180,6 @@ public record TreeCopy(
         if (other.origin == Origin.SNAPSHOT)
             return origin == Origin.SNAPSHOT && reference().equals(other.reference());
         return artifact.equals(other.artifact) && !retires(other);
-    }
-
-    boolean isPushedInPlace(String toArtifact, Path folder) {
-        return origin == Origin.PUSHED && artifact.equals(toArtifact) && path.equals(folder.toString());
     }
 
     /** Whether a watch has pushed this copy over the other, which is then served from its cache. */

@@ -2,28 +2,28 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.scan.ListedEntry;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
-import dev.fileswarm.agent.content.tree.scan.TreeScanner;
-import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PublishedVersion;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.TreeProblems;
-import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentListener;
-import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.Readers;
+import dev.fileswarm.agent.sharing.tree.work.Checkout;
 import dev.fileswarm.agent.sharing.tree.work.Disclosure;
 import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.agent.sharing.tree.work.PrivateFolders;
@@ -37,7 +37,6 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -69,42 +68,88 @@ public final class TreePublisher {
 
     public PushReport push(PushRequest request, PushSupervisor supervisor, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        PushTarget target = parseTarget(request.name()).withStrategy(request.strategy());
-        ScanOptions listing =
-                FolderScans.options(request.exclude(), request.links()).withRehash(request.rehash());
-        Path source = resolveSource(request, target);
+        return run(
+                request,
+                supervisor,
+                listener,
+                /* isDryRun= */ false,
+                (folder, push, scan, review) -> {
+                    review.enforce(push::warn);
+                    push.store(scan);
+                    push.checkQuotas(scan, quotas, folder.countHoldings());
+                    PublishedVersion published;
+                    // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
+                    try (Library.Registration _ = trees.expect(scan.body())) {
+                        published = request.readers().isEmpty()
+                                ? push.publish(scan, review, artifacts.moves(), push.salt())
+                                : publishTo(request.readers(), request.target(), push, scan, review);
+                        push.serve(scan, published);
+                    }
+                    push.flush(published);
+                    push.cache(scan);
+                    push.advise(published);
+                    return push.report(scan, published, review.warnings());
+                });
+    }
+
+    /** The same push, stopped after its review. */
+    public PushPreview preview(
+            PushRequest request, PushSupervisor supervisor, PushPreview.EntryListener entries, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return run(
+                request,
+                supervisor,
+                listener,
+                /* isDryRun= */ true,
+                (_, _, scan, review) -> {
+                    review.folder().index().entries().forEach(entry -> entries.listed(ListedEntry.of(entry)));
+                    TreeChanges.Builder changes = new TreeChanges.Builder();
+                    review.folder().changes().forEach(changes::add);
+                    return new PushPreview(scan.summary(), changes.build(), review.warnings());
+                });
+    }
+
+    private interface AfterReview<T> {
+        T run(LocalFolder folder, Push push, ScanResult scan, PushReview review)
+                throws AgentException, IOException, InterruptedException;
+    }
+
+    private <T> T run(
+            PushRequest request,
+            PushSupervisor supervisor,
+            AgentListener listener,
+            boolean isDryRun,
+            AfterReview<T> rest)
+            throws AgentException, IOException, InterruptedException {
+        PushTarget target = request.target();
+        ScanOptions listing = FolderScans.like(request.options()).withRehash(request.has(Flag.REHASH));
+        LocalFolder folder = folderOf(request);
         PeerName signer = artifacts.moves().requireWritable(target);
-        boolean becomesPrivate = request.consent().readers() != null
-                && artifacts.readers().find(request.name()).isEmpty();
+        boolean becomesPrivate = !request.readers().isEmpty()
+                && artifacts.readers().find(folder.artifact()).isEmpty();
         Optional<String> salt =
                 becomesPrivate ? Optional.of(FUTURE_SALT) : artifacts.readers().saltForPush(target.reference());
-        try (Push push = new Push(trees, patchBases, request, target, source, salt, supervisor, listener)) {
-            ScanResult scan = push.scan(listing);
+        try (KeyedLock.Held _ = folder.lock();
+                Checkout checkout = folder.open().orElse(null);
+                Push push = new Push(trees, patchBases, request, folder.path(), salt, supervisor, listener)) {
+            ScanResult scan = push.scan(listing, checkout, isDryRun);
             try (ScannedFolder scanned =
-                    new ScannedFolder(source, artifacts.withOwner(target.reference()), scan, push.metadata())) {
-                PushReview history = reviewOf(scanned, request, signer);
-                String shrinkage = push.review(scan.summary(), history, currentVersion(request));
-                push.store(scan);
-                push.checkQuotas(scan, quotas, replacedHoldings(target, source));
-                PublishedVersion published;
-                // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
-                try (Library.Registration _ = trees.expect(scan.body())) {
-                    List<String> readers = request.consent().readers();
-                    published = readers == null
-                            ? push.publish(scan, history, artifacts.moves(), salt)
-                            : publishTo(readers, target, push, scan, history);
-                    push.serve(scan, published);
-                }
-                push.flush(published);
-                push.cache(scan);
-                push.advise(published);
-                return push.report(scan, published, shrinkage);
+                    new ScannedFolder(folder.path(), tagOf(target), scan, push.metadata(), checkout)) {
+                PushReview review = new PushReview(
+                        new Disclosure(privateFolders(), scanned, request),
+                        new TagComparison(
+                                scanned,
+                                trees.workingCopies(),
+                                signer,
+                                new PushedVersions(artifacts, patchBases.indexes())));
+                review.examine(currentVersion(target), salt.isPresent());
+                supervisor.review(scan.summary(), review.warnings());
+                return rest.run(folder, push, scan, review);
             }
-
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         } catch (StoreException e) {
-            throw request.snapshot() && !request.move() ? SnapshotAdvice.withAlternatives(e) : e;
+            throw request.options().snapshot() && !request.has(Flag.MOVE) ? SnapshotAdvice.withAlternatives(e) : e;
         }
     }
 
@@ -124,93 +169,32 @@ public final class TreePublisher {
         }
     }
 
-    /** Scans and reviews as {@link #push} does, and keeps nothing. */
-    public PushPreview preview(PushRequest request, boolean addsReaders, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        PushTarget target = parseTarget(request.name());
-        Path source = resolveSource(request, target);
-        PeerName signer = artifacts.moves().requireWritable(target);
-        boolean isPrivate = addsReaders
-                || artifacts.readers().saltForPush(target.reference()).isPresent();
-        CopyFolder scratch = trees.createFolder(isPrivate);
-        try {
-            ScanResult scan = TreeScanner.scan(
-                    source,
-                    FolderScans.options(request.exclude(), request.links()),
-                    scratch.metadata(),
-                    new EarlierCopies(trees).previousScan(source),
-                    new HashingEvents(target.name().value(), listener));
-            SignedVersion current = currentVersion(request);
-            List<String> warnings = new ArrayList<>(PushWarnings.ofFiles(scan.summary(), isPrivate));
-            Optional.ofNullable(ShrinkGuard.check(request, scan.summary(), current))
-                    .ifPresent(warnings::add);
-            try (ScannedFolder scanned =
-                    new ScannedFolder(source, artifacts.withOwner(target.reference()), scan, scratch.metadata())) {
-                PushReview history = reviewOf(scanned, request, signer);
-                return new PushPreview(
-                        history.changes(),
-                        history.examine(current == null ? null : ArtifactVersion.of(current), isPrivate),
-                        warnings);
-            }
-        } catch (ScanException e) {
-            throw TreeProblems.of(e);
-        } finally {
-            SharedTrees.delete(scratch);
-        }
-    }
-
-    private PushReview reviewOf(ScannedFolder folder, PushRequest request, PeerName signer) {
-        return new PushReview(
-                new Disclosure(privateFolders(), folder, request),
-                new TagComparison(
-                        folder, trees.workingCopies(), signer, new PushedVersions(artifacts, patchBases.indexes())));
-    }
-
-    /** The tag that a request moves, with its owner. */
-    public Reference tagOf(PushRequest request) throws AgentException {
-        return artifacts.withOwner(parseTarget(request.name()).reference());
+    /** The tag that a push moves, with its owner. */
+    public Reference tagOf(PushTarget target) {
+        return artifacts.withOwner(target.reference());
     }
 
     /** The version of that tag, unverified; null if there is none. */
-    public @Nullable SignedVersion currentVersion(PushRequest request) throws AgentException {
-        return TrackerProblems.explaining(() -> Optional.ofNullable(shrinkGuard.current(request)))
+    public @Nullable SignedVersion currentVersion(PushTarget target) throws AgentException {
+        return TrackerProblems.explaining(() -> Optional.ofNullable(shrinkGuard.current(target)))
                 .orElse(null);
-    }
-
-    /** A push ends the serving of the version that was pushed in place from the same path. */
-    private long replacedHoldings(PushTarget target, Path source) {
-        String artifact = artifactOf(target);
-        return trees.pushed().stream()
-                .filter(tree -> tree.copy().origin() == TreeCopy.Origin.PUSHED
-                        && tree.copy().artifact().equalsIgnoreCase(artifact)
-                        && tree.root().equals(source))
-                .mapToLong(tree -> tree.holds().size())
-                .sum();
     }
 
     private String artifactOf(PushTarget target) {
         return artifacts.withOwner(target.reference()).owner() + "/" + target.name();
     }
 
-    private static PushTarget parseTarget(String name) throws AgentException {
-        return UserInput.parse(
-                () -> PushTarget.parse(name),
-                ErrorCode.BAD_REFERENCE,
-                Advice.of("give another name: ").command("push PATH NAME"));
-    }
-
-    private Path resolveSource(PushRequest request, PushTarget target) throws AgentException, IOException {
+    private LocalFolder folderOf(PushRequest request) throws AgentException, IOException {
         Path path = Path.of(request.path());
         if (!Files.exists(path)) {
             throw ErrorCode.FILE_NOT_FOUND.exception("no such file or folder: " + path, "check the path");
         }
         Path source = path.toRealPath();
         // An import moves the folder that it has filled in the home.
-        if (!request.move() && OwnFiles.hold(source)) {
+        if (!request.has(Flag.MOVE) && OwnFiles.hold(source)) {
             throw ErrorCode.FILE_REFUSED.exception(
                     source + " belongs to Fileswarm itself and may hold keys", "name another file or folder");
         }
-        trees.workingCopies().followMove(source, artifactOf(target));
-        return source;
+        return new LocalFolder(trees, source, artifactOf(request.target()));
     }
 }

@@ -46,7 +46,7 @@ record WatchGuard(WatchParts parts, WatchRecord watch) {
 
     private @Nullable SignedVersion currentVersion() throws AgentException {
         try {
-            return parts.publisher().currentVersion(watch.settings().request());
+            return parts.publisher().currentVersion(watch.settings().request().target());
         } catch (AgentException e) {
             throw e.reworded("asking the tracker has failed (" + e.getMessage() + ")", Advice.of("it is tried again"));
         }
@@ -54,7 +54,8 @@ record WatchGuard(WatchParts parts, WatchRecord watch) {
 
     void requireKnown(ArtifactVersion current) throws AgentException, IOException {
         WatchRecord.Settings settings = watch.settings();
-        if (current.tree().equals(watch.last().tree()) || isBase(current)) return;
+        if (current.tree().equals(watch.last().tree())
+                || parts.folderOf(settings).isBasedOn(current.tree())) return;
         if (current.number() < watch.last().version()) {
             throw ErrorCode.NOT_CURRENT.exception(
                     settings.target() + " was moved back to v" + current.number(),
@@ -64,12 +65,5 @@ record WatchGuard(WatchParts parts, WatchRecord watch) {
                 current.pushedBy() + " has pushed " + current.reference() + ", which the folder lacks",
                 Advice.of("to update the folder and go on: ")
                         .command("get " + ShellWord.of(settings.target()) + " -o " + ShellWord.of(settings.path())));
-    }
-
-    private boolean isBase(ArtifactVersion version) throws IOException {
-        return parts.trees().workingCopies().listAt(watch.settings().folder()).stream()
-                .filter(copy -> copy.artifact().equals(watch.settings().artifact()))
-                .anyMatch(copy ->
-                        copy.parts().stream().allMatch(part -> part.tree().equals(version.tree())));
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.tree.watch;
 
 import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.tree.share.LocalFolder;
 import dev.fileswarm.agent.sharing.tree.share.PushRecovery;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
@@ -14,4 +15,8 @@ public record WatchParts(
         TreeRemover remover,
         PushRecovery recovery,
         WorkBudget work,
-        AgentLog notices) {}
+        AgentLog notices) {
+    LocalFolder folderOf(WatchRecord.Settings settings) {
+        return new LocalFolder(trees, settings.folder(), settings.artifact());
+    }
+}

@@ -3,9 +3,9 @@ package dev.fileswarm.agent.sharing.tree.watch;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
-import dev.fileswarm.agent.service.artifact.PushConsent;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.tree.work.FolderScans;
@@ -13,7 +13,6 @@ import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,30 +57,36 @@ record WatchRecord(int format, Settings settings, LastPush last, List<Long> made
         Settings selectingLike(PushRequest request) {
             List<String> exclude = Stream.concat(
                             options.exclude().stream()
-                                    .filter(pattern -> !request.exclude().contains(pattern)),
-                            request.exclude().stream())
+                                    .filter(pattern ->
+                                            !request.options().exclude().contains(pattern)),
+                            request.options().exclude().stream())
                     .toList();
             return new Settings(
-                    path, artifact, tag, new PushOptions(exclude, request.links(), options.snapshot()), strategy, keep);
+                    path,
+                    artifact,
+                    tag,
+                    new PushOptions(exclude, request.options().links(), options.snapshot()),
+                    strategy,
+                    keep);
+        }
+
+        /** Gives a push by hand the patterns of this watch. */
+        PushRequest applyTo(PushRequest request) {
+            return request.toBuilder()
+                    .options(new PushOptions(
+                            options.exclude(),
+                            options.links(),
+                            request.options().snapshot()))
+                    .build();
         }
 
         /** A push that any concern stops. */
         PushRequest request() {
-            return new PushRequest(
-                    path,
-                    target().toString(),
-                    "",
-                    options.exclude(),
-                    options.links(),
-                    options.snapshot(),
-                    /* rehash= */ false,
-                    Map.of(),
-                    /* move= */ false,
-                    strategy,
-                    /* allowEmpty= */ false,
-                    /* strict= */ false,
-                    null,
-                    PushConsent.OF_SCRIPT.accepting(List.of()));
+            return PushRequest.of(
+                            folder(), PushTarget.parse(artifact + ":" + tag).withStrategy(strategy))
+                    .options(options)
+                    .accepted(List.of())
+                    .build();
         }
 
         /** The arguments of the push by hand that releases the watch. */

@@ -9,7 +9,6 @@ import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,14 +123,12 @@ final class WatchedFolder {
                 isOverdue ? restless : Set.of(),
                 isOverdue ? Readiness.Urgency.OVERDUE : Readiness.Urgency.PATIENT);
         WatchedPush push = new WatchedPush(parts, settings, record, readiness, timing.quiet());
-        List<String> concerns = new CopyOnWriteArrayList<>();
+
         try {
             WatchGuard guard = new WatchGuard(parts, record);
             guard.requireFolder();
             guard.requireTag();
-            PushReport report = push.run(settings.request(), event -> {
-                if (event instanceof AgentEvent.Warning warning) concerns.add(warning.text());
-            });
+            PushReport report = push.run(settings.request(), _ -> {});
             if (report.moved())
                 log.info("pushed {} as {}", settings.path(), report.version().reference());
             push.listing().ifPresent(this::remember);
@@ -141,8 +137,7 @@ final class WatchedFolder {
             save(push.recordAfter(report));
             return WatchMachine.Outcome.PUSHED;
         } catch (AgentException e) {
-            return failed(
-                    push, e.is(ErrorCode.NOT_CONFIRMED) ? e.reworded(String.join("; ", concerns), Advice.NONE) : e);
+            return failed(push, e);
         } catch (IOException | RuntimeException e) {
             log.warn("cannot push {}", settings.path(), e);
             return failed(

@@ -10,7 +10,8 @@ import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
+import dev.fileswarm.agent.service.artifact.PushWarning;
+import dev.fileswarm.agent.service.artifact.PushWarning.Kind;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -41,7 +42,6 @@ final class WatchedPush implements PushSupervisor {
     private final Readiness readiness;
     private final Duration quiet;
 
-    private @Nullable Checkout checkout;
     private @Nullable ChangeScreen screen;
     private boolean isListed;
 
@@ -61,16 +61,7 @@ final class WatchedPush implements PushSupervisor {
 
     PushReport run(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> {
-            try (Checkout opened = parts.trees()
-                    .workingCopies()
-                    .open(settings.folder(), settings.artifact())
-                    .orElse(null)) {
-                if (opened == null && !isByHand()) throw refusal("the home has lost the folder's record");
-                checkout = opened;
-                return parts.publisher().push(request, this, listener);
-            }
-        });
+        return DiskProblems.explaining(() -> parts.publisher().push(request, this, listener));
     }
 
     /** The watch's record after this push. A version that a person has pushed is never pruned. */
@@ -124,19 +115,20 @@ final class WatchedPush implements PushSupervisor {
     }
 
     @Override
-    public ScanOptions prepare(ScanOptions options, StandIns standIns) {
+    public ScanOptions prepare(ScanOptions options, @Nullable Checkout checkout, StandIns standIns)
+            throws AgentException {
+        if (checkout == null && !isByHand()) throw refusal("the home has lost the folder's record");
         screen = new ChangeScreen(
                 settings.folder(), checkout == null ? null : checkout.base(), readiness, standIns, accepted());
         return options.withoutEditorFiles().withScreen(screen);
     }
 
     @Override
-    public void review(ScanSummary scan, @Nullable String shrinkage)
+    public void review(ScanSummary scan, List<PushWarning> all)
             throws AgentException, IOException, InterruptedException {
         ChangeScreen found = Objects.requireNonNull(screen);
         isListed = true;
-        List<String> warnings = new ArrayList<>(PushWarnings.ofCollisions(scan));
-        PushWarnings.ofMissingShards(scan).ifPresent(warnings::add);
+        List<String> warnings = new ArrayList<>(PushWarning.texts(all, Kind.COLLISION, Kind.MISSING_SHARDS));
         found.findings.addAll(warnings);
         if (isByHand()) return;
 
@@ -149,7 +141,7 @@ final class WatchedPush implements PushSupervisor {
             warnings.add("it would publish "
                     + Count.listed(secrets.stream().map(Printable::escaped), secrets.size(), PathList.MAX_NOTED)
                     + "; a line in " + ScanOptions.IGNORE_FILE + " leaves a file out");
-        if (shrinkage != null) warnings.add(shrinkage);
+        warnings.addAll(0, PushWarning.texts(all, Kind.CONCERN, Kind.SHRINKAGE));
         if (!warnings.isEmpty()) throw refusal(String.join("; ", warnings));
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.tree.watch;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -40,8 +41,7 @@ public final class Watches implements AutoCloseable {
     private final Map<Reference, WatchLoop> loops = new ConcurrentHashMap<>();
 
     /** The tags whose loops are stopped for a push by hand. */
-    @GuardedBy("this")
-    private final Set<Reference> paused = new HashSet<>();
+    private final KeyedLock<Reference> paused = new KeyedLock<>();
 
     @GuardedBy("this")
     private boolean isRunning;
@@ -82,7 +82,7 @@ public final class Watches implements AutoCloseable {
         isRunning = true;
         timing = chosen;
         Map.copyOf(loops).forEach((tag, loop) -> {
-            if (!paused.contains(tag)) install(loop.record(), Map.of(), /* isRestored= */ true);
+            if (!paused.isHeld(tag)) install(loop.record(), Map.of(), /* isRestored= */ true);
         });
     }
 
@@ -93,41 +93,43 @@ public final class Watches implements AutoCloseable {
                 .toList();
     }
 
-    /** Pushes, and from then on watches the path, in place of the tag's former watch. */
-    public PushReport watch(PushRequest request, int keep, AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        if (keep < 1 || request.move())
-            throw new IllegalArgumentException("a watch keeps its folder, and at least one version");
-        start(WatchTiming.STANDARD);
-        Reference tag = parts.publisher().tagOf(request);
-        WatchRecord.Settings settings = new WatchRecord.Settings(
-                realPathOf(request),
-                tag.owner() + "/" + tag.name(),
-                tag.selector().toString(),
-                request.options(),
-                request.strategy(),
-                keep);
-        return pushPaused(request, settings, Readiness.Urgency.FIRST, listener);
-    }
-
-    /** Pushes once. If the path is watched for this tag, that releases the watch. */
+    /** Pushes by hand. That starts the request's watch in place of the tag's former one, or releases the watch that the path has. */
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        WatchLoop loop = loops.get(parts.publisher().tagOf(request));
-        if (loop != null && loop.record().settings().path().equals(realPathOf(request)))
-            return pushPaused(
-                    request, loop.record().settings().selectingLike(request), Readiness.Urgency.BY_HAND, listener);
+        if (request.watchKeep() != null) start(WatchTiming.STANDARD);
+        Optional<WatchRecord.Settings> settings = settingsFor(request);
+        if (settings.isPresent()) return pushPaused(request, settings.get(), listener);
         PushReport report = parts.publisher().push(request, PushSupervisor.NONE, listener);
-        if (loop != null) checkTags();
+        if (loops.containsKey(parts.publisher().tagOf(request.target()))) checkTags();
         return report;
     }
 
-    private PushReport pushPaused(
-            PushRequest request, WatchRecord.Settings settings, Readiness.Urgency urgency, AgentListener listener)
+    /** The settings of the watch that a push starts or releases. */
+    private Optional<WatchRecord.Settings> settingsFor(PushRequest request) throws IOException {
+        Reference tag = parts.publisher().tagOf(request.target());
+        String path = realPathOf(request);
+        if (request.watchKeep() != null)
+            return Optional.of(new WatchRecord.Settings(
+                    path,
+                    tag.owner() + "/" + tag.name(),
+                    tag.selector().toString(),
+                    request.options(),
+                    request.target().strategy(),
+                    request.watchKeep()));
+        return Optional.ofNullable(loops.get(tag))
+                .map(loop -> loop.record().settings())
+                .filter(settings -> settings.path().equals(path))
+                .map(settings -> settings.selectingLike(request));
+    }
+
+    private PushReport pushPaused(PushRequest request, WatchRecord.Settings settings, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         Reference tag = settings.target();
-        WatchLoop stopped = pause(tag);
+        Readiness.Urgency urgency = request.watchKeep() == null ? Readiness.Urgency.BY_HAND : Readiness.Urgency.FIRST;
+        KeyedLock.Held pause = paused.acquire(tag);
+        WatchLoop stopped = loops.get(tag);
         try {
+            if (stopped != null) stopped.stop();
             parts.recovery().run(Instant.now()); // the pause may have interrupted a push
             Set<Path> restless = new HashSet<>();
             while (true) {
@@ -138,8 +140,7 @@ public final class Watches implements AutoCloseable {
                         new Readiness(timing, Set.of(), restless, urgency),
                         timing.quiet());
                 try {
-                    PushReport report =
-                            push.run(request.with(settings.options().exclude(), request.consent()), listener);
+                    PushReport report = push.run(settings.applyTo(request), listener);
                     Map<String, String> unfinished = push.listing().orElseThrow().unfinished;
                     if (!unfinished.isEmpty())
                         listener.on(new AgentEvent.Warning("this version lacks the changes to "
@@ -154,17 +155,8 @@ public final class Watches implements AutoCloseable {
                 }
             }
         } finally {
-            resume(tag, stopped);
+            resume(tag, stopped, pause);
         }
-    }
-
-    private @Nullable WatchLoop pause(Reference tag) throws InterruptedException {
-        synchronized (this) {
-            while (!paused.add(tag)) wait();
-        }
-        WatchLoop loop = loops.get(tag);
-        if (loop != null) loop.stop();
-        return loop;
     }
 
     /** A watch that was withdrawn during the push stays ended. */
@@ -175,11 +167,10 @@ public final class Watches implements AutoCloseable {
         install(record, unfinished, /* isRestored= */ false);
     }
 
-    private synchronized void resume(Reference tag, @Nullable WatchLoop stopped) {
+    private synchronized void resume(Reference tag, @Nullable WatchLoop stopped, KeyedLock.Held pause) {
         if (stopped != null && stopped.equals(loops.get(tag)))
             install(stopped.record(), Map.of(), /* isRestored= */ false);
-        paused.remove(tag);
-        notifyAll();
+        pause.close();
     }
 
     private synchronized void install(WatchRecord record, Map<String, String> unfinished, boolean isRestored) {
@@ -215,7 +206,7 @@ public final class Watches implements AutoCloseable {
                 throw DiskProblems.of(StoreException.of(e, "end the watch in", store.folder()));
             }
             loops.remove(settings.target());
-            parts.trees().named().withdrawPushed(settings.artifact(), settings.folder());
+            parts.folderOf(settings).withdraw();
             ended.add(loop.record().toShare());
         }
         return ended;

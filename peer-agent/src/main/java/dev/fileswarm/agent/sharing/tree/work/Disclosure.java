@@ -8,6 +8,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.Reference;
@@ -31,14 +32,15 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         if (artifacts.isEmpty()) return Optional.empty();
         String concern = folder.path() + " has files of the private " + String.join(", ", artifacts)
                 + ", and every machine can read them in " + folder.artifact();
-        if (request.consent().named() || !isNew) return Optional.of(concern);
+        if (!request.has(Flag.DEFAULT_NAME) || !isNew) return Optional.of(concern);
         String push = "push " + ShellWord.of(request.path()) + " ";
         // A folder above or below a private one must not replace that artifact's files.
         Optional<FolderStatus> own = privateFolders.copies().listAt(folder.path()).stream()
                 .filter(status -> artifacts.contains(status.artifact())
                         && !status.artifact().equals(folder.artifact()))
                 .findFirst();
-        String asNamed = ShellWord.of(request.name()) + excludeOptions(request.exclude());
+        String asNamed = ShellWord.of(request.target().reference())
+                + excludeOptions(request.options().exclude());
         throw ErrorCode.PRIVATE_FILES.exception(
                 "nothing was pushed, because " + folder.path() + " has files of the private "
                         + String.join(", ", artifacts) + ", and the new " + folder.artifact() + " would be public",
@@ -49,9 +51,9 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
     }
 
     private String asBefore(FolderStatus status) {
-        List<String> exclude = request.exclude().isEmpty() && status.lastPush() != null
+        List<String> exclude = request.options().exclude().isEmpty() && status.lastPush() != null
                 ? status.lastPush().exclude()
-                : request.exclude();
+                : request.options().exclude();
         return ShellWord.of(Reference.parse(status.artifact()).withSelector(new Reference.Tag(status.tag())))
                 + excludeOptions(exclude);
     }
@@ -65,7 +67,7 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                 .orElse(PushOptions.DEFAULT)
                 .exclude();
         if (before.isEmpty()
-                || before.equals(request.exclude())
+                || before.equals(request.options().exclude())
                 || folder.index().isSingleFile()) return Optional.empty();
         PathFilter taken = PathFilter.of(List.of(), before);
         PathList.Builder added = new PathList.Builder();

@@ -28,14 +28,13 @@ final class PrivateContents {
     private PrivateContents() {}
 
     /** Returns the concern about the first such folder. */
-    static Optional<String> find(List<WorkingCopy> privateCopies, TagComparison push)
-            throws IOException, InterruptedException {
+    static Optional<String> find(List<WorkingCopy> privateCopies, ScannedFolder push) {
         if (privateCopies.isEmpty()) return Optional.empty();
         PrivateContents contents = new PrivateContents();
-        push.forEachChange(push.folder().index(), contents::add);
+        push.changes().forEach(contents::add);
         return privateCopies.stream()
                 .flatMap(copy -> contents.pathsFrom(copy).stream()
-                        .map(paths -> "every machine can read " + push.folder().artifact()
+                        .map(paths -> "every machine can read " + push.artifact()
                                 + ", and these files equal those of the private "
                                 + copy.state().artifact() + ": " + paths.names(PathList.MAX_NOTED)))
                 .findFirst();

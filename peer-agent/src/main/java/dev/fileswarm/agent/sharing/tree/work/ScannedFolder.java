@@ -1,32 +1,45 @@
 package dev.fileswarm.agent.sharing.tree.work;
 
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A folder that is about to be pushed. Its index is opened on demand, since most pushes have nothing to compare. Not thread-safe. */
+/** A folder that is about to be pushed: its record, and how it differs from that. The guards decide from these. Not thread-safe. */
 public final class ScannedFolder implements Closeable {
+    /** More changes are read from the indexes again for each guard. */
+    private static final int MAX_REMEMBERED_CHANGES = 10_000;
+
     private final Path path;
     private final Reference target;
     private final ScanResult scan;
-    private final TreeMetadata metadata;
-    private @Nullable TreeIndex index;
+
+    private final TreeIndex index;
+    private final @Nullable Checkout checkout;
+    private @Nullable List<EntryPair> firstChanges;
 
     /** Takes the real path, and the tag with its owner. */
-    public ScannedFolder(Path path, Reference target, ScanResult scan, TreeMetadata metadata) {
+    public ScannedFolder(
+            Path path, Reference target, ScanResult scan, TreeMetadata metadata, @Nullable Checkout checkout)
+            throws IOException {
         this.path = path;
         this.target = target;
         this.scan = scan;
-        this.metadata = metadata;
+        this.checkout = checkout;
+        this.index = TreeIndex.open(metadata.index());
     }
 
     Path path() {
@@ -50,13 +63,39 @@ public final class ScannedFolder implements Closeable {
                 .anyMatch(scan.summary().leftOut()::containsKey);
     }
 
-    TreeIndex index() {
-        try {
-            if (index == null) index = TreeIndex.open(metadata.index());
-            return index;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public TreeIndex index() {
+        return index;
+    }
+
+    ScanSummary summary() {
+        return scan.summary();
+    }
+
+    FolderHistory history() {
+        return checkout == null ? FolderHistory.NONE : checkout.history();
+    }
+
+    /** The entries in which the push differs from the folder's base, in index order. */
+    public Stream<EntryPair> changes() {
+        if (firstChanges == null)
+            firstChanges = changesIn(index).limit(MAX_REMEMBERED_CHANGES).toList();
+        return firstChanges.size() < MAX_REMEMBERED_CHANGES ? firstChanges.stream() : changesIn(index);
+    }
+
+    /** The same for another tree. */
+    Stream<EntryPair> changesIn(TreeIndex tree) {
+        Iterable<EntryPair> pairs = checkout == null || !checkout.rootPath().isEmpty()
+                ? EntryPair.of(List.of(), tree.entries())
+                : checkout.base().pairWith(tree, PathFilter.ALL);
+        return StreamSupport.stream(pairs.spliterator(), false).filter(pair -> !pair.isUnchanged());
+    }
+
+    /** The paths of the files and links among some changes. */
+    static PathList pathsOf(Stream<EntryPair> changes) {
+        PathList.Builder paths = new PathList.Builder();
+        changes.filter(pair -> !pair.isOnlyFolder())
+                .forEach(pair -> paths.add(pair.any().path()));
+        return paths.build();
     }
 
     /** The entry at a path. A single file is at every path. */
@@ -69,6 +108,6 @@ public final class ScannedFolder implements Closeable {
 
     @Override
     public void close() throws IOException {
-        if (index != null) index.close();
+        index.close();
     }
 }

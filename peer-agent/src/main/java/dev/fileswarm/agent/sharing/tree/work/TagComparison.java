@@ -3,11 +3,7 @@ package dev.fileswarm.agent.sharing.tree.work;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
-import dev.fileswarm.agent.content.tree.ThreeWay;
-import dev.fileswarm.agent.content.tree.TreeChanges;
-import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -50,13 +46,6 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
         }
     }
 
-    /** The files in which the push differs from the folder's base. */
-    public TreeChanges changes() throws IOException, InterruptedException {
-        TreeChanges.Builder changes = new TreeChanges.Builder();
-        forEachChange(folder.index(), changes::add);
-        return changes.build();
-    }
-
     /**
      * Compares the folder with the tag's version, which is null for a new tag.
      *
@@ -64,8 +53,7 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
      */
     public Result with(@Nullable ArtifactVersion current, boolean ifCurrent)
             throws AgentException, IOException, InterruptedException {
-        FolderHistory history =
-                copies.historyOf(folder.path(), folder.artifact()).orElse(FolderHistory.NONE);
+        FolderHistory history = folder.history();
         Lineage own = history.lineage();
         if (current == null) return new Result(own, Optional.empty());
         Lineage merged = own.union(Lineage.of(current));
@@ -124,44 +112,21 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
     private Optional<PathList> droppedFrom(ArtifactVersion current) throws IOException, InterruptedException {
         Optional<Path> file = versions.indexOf(current);
         if (file.isEmpty()) return Optional.empty();
-        PathList.Builder dropped = new PathList.Builder();
         try (TreeIndex theirs = TreeIndex.open(file.get())) {
-            forEachChange(theirs, pair -> {
-                TreeEntry own = folder.entryAt(pair.any().path());
-                if (ThreeWay.of(pair, entry -> new EntryPair(own, entry).isUnchanged()) != ThreeWay.EQUAL)
-                    dropped.add(pair.any().path());
-            });
+            return Optional.of(ScannedFolder.pathsOf(folder.changesIn(theirs)
+                    .filter(pair -> !new EntryPair(folder.entryAt(pair.any().path()), pair.next()).isUnchanged())));
         }
-        return Optional.of(dropped.build());
     }
 
     /** Another writer may have added files that this folder's patterns leave out. */
-    private Optional<String> ofExcludedFiles(ArtifactVersion current) throws IOException, InterruptedException {
+    private Optional<String> ofExcludedFiles(ArtifactVersion current) {
         if (!isOthers(current) || !folder.hasExclusions()) return Optional.empty();
-        PathList.Builder dropped = new PathList.Builder();
-        forEachChange(folder.index(), pair -> {
-            if (pair.next() == null
-                    && Files.exists(folder.path().resolve(pair.any().path()), LinkOption.NOFOLLOW_LINKS))
-                dropped.add(pair.any().path());
-        });
-        return Optional.of(dropped.build())
+        PathList dropped = ScannedFolder.pathsOf(folder.changes()
+                .filter(pair -> pair.next() == null
+                        && Files.exists(folder.path().resolve(pair.any().path()), LinkOption.NOFOLLOW_LINKS)));
+        return Optional.of(dropped)
                 .filter(paths -> paths.count() > 0)
                 .map(paths -> "the exclusions of this push drop files of " + current.reference() + ", which "
                         + current.pushedBy() + " has pushed: " + paths.names());
-    }
-
-    interface ChangeVisitor {
-        void visit(EntryPair pair) throws IOException, InterruptedException;
-    }
-
-    /** Visits the files and links in which a tree differs from the folder's base. */
-    void forEachChange(TreeIndex tree, ChangeVisitor visitor) throws IOException, InterruptedException {
-        try (Checkout checkout = copies.open(folder.path(), folder.artifact()).orElse(null)) {
-            for (EntryPair pair : checkout == null || !checkout.rootPath().isEmpty()
-                    ? EntryPair.of(List.of(), tree.entries())
-                    : checkout.base().pairWith(tree, PathFilter.ALL)) {
-                if (!pair.isUnchanged() && !pair.isOnlyFolder()) visitor.visit(pair);
-            }
-        }
     }
 }

@@ -118,15 +118,6 @@ public final class WorkingCopies {
         }
     }
 
-    /** The history of a folder, without reading its base. */
-    Optional<FolderHistory> historyOf(Path path, String artifact) throws IOException, InterruptedException {
-        Optional<WorkingCopy> copy = find(path, artifact);
-        if (copy.isEmpty() || copy.get().state().begun() == null) return copy.map(WorkingCopy::history);
-        try (Checkout recovered = open(path, artifact).orElse(null)) {
-            return Optional.ofNullable(recovered).map(Checkout::history);
-        }
-    }
-
     /** Opens the working copy of an artifact at a path. Empty if there is none, or if its base is damaged. */
     public Optional<Checkout> open(Path path, String artifact) throws IOException, InterruptedException {
         WorkingCopy copy = find(path, artifact).orElse(null);

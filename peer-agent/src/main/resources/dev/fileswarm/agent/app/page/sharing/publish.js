@@ -144,12 +144,12 @@ export function describeOptions({ exclude, links, snapshot }) {
 }
 
 /**
- * @param {{version: Version, created: boolean, cached: string, warning: ?string,
+ * @param {{version: Version, created: boolean, cached: string,
  *   summary: Record<'likelySecrets' | 'restricted' | 'incomplete', {count: number, paths: string[]}>}} report
  * @param {PushOptions} options
  * @param {{name: string, watch: boolean}} request
  */
-function pushOutcome({ version, created, cached, warning, summary: { likelySecrets, restricted, incomplete } }, { snapshot }, { name, watch: isWatched }) {
+function pushOutcome({ version, created, cached, summary: { likelySecrets, restricted, incomplete } }, { snapshot }, { name, watch: isWatched }) {
   const secretCount = likelySecrets.count + restricted.count;
   const reference = `${version.owner}/${version.name}:v${version.number}`;
   const target = targetOf({ artifact: `${version.owner}/${version.name}`, tag: name.split(':')[1] ?? 'latest' });
@@ -160,7 +160,6 @@ function pushOutcome({ version, created, cached, warning, summary: { likelySecre
     <${Command} text=${isWatched ? `fileswarm subscribe ${shellWord(target)} --into ${shellWord(version.name)}` : `fileswarm get ${reference}`} />
     ${isWatched && html`<p>The agent now pushes every change, also after a restart. Machines that subscribe get each version.</p>`}
     ${!snapshot && !isWatched && RISKY_EDITS[cached] && html`<p class="muted">Editing ${RISKY_EDITS[cached]} can make this version unavailable from this machine.</p>`}
-    ${warning && html`<${Notice} tone="warning"><span class="wrap">${warning}</span><//>`}
     ${incomplete.count > 0 &&
     html`<${Notice} tone="warning" title="These files look incomplete"><span class="wrap">${incomplete.paths.join(', ')}</span><//>`}
     ${secretCount > 0 &&

@@ -10,7 +10,7 @@ import { TaskDialog, Warnings } from '/page/sharing/task.js';
 
 /**
  * @typedef {Record<'added' | 'changed' | 'removed', {count: number, paths: string[]}>} Changes
- * @typedef {{changes: Changes, concerns: string[], warnings: string[]}} PushPreview
+ * @typedef {{changes: Changes, warnings: {kind: string, text: string}[]}} PushPreview
  * @typedef {{version: Version, parts: {changes: Changes, keptEdits: Changes}[]}} UpdatePreview
  */
 
@@ -24,19 +24,22 @@ export function PushAgainDialog({ copy, onUpdate, onClose }) {
   if (consent) return html`<${PushTask} ...${task} request=${{ ...request, ...consent }} />`;
 
   /** @param {PushPreview} preview */
-  const outcome = ({ changes, concerns, warnings }) => html`
+  const outcome = ({ changes, warnings }) => html`
     <p class="wrap">Publishes <bdi class="mono">${copy.path}</bdi>. ${copy.lastPush && describeOptions(copy.lastPush)}</p>
-    <${Warnings} texts=${[...concerns, ...warnings]} />
+    <${Warnings} texts=${warnings.map(({ text }) => text)} />
     ${changeList('Your edits', [changes]) ?? html`<p>No file is edited.</p>`}
     <label class="field">Message (optional) <input name="message" /></label>
     <${WatchOption} path=${copy.path} target=${request.name} />
   `;
   /** @param {PushPreview} preview */
-  const next = ({ concerns }) => ({
-    label: concerns.length > 0 ? 'Push anyway' : 'Push',
-    danger: concerns.length > 0,
-    run: (/** @type {FormData} */ fields) => setConsent({ message: String(fields.get('message')), watch: fields.has('watch'), accepted: concerns }),
-  });
+  function next({ warnings }) {
+    const concerns = warnings.filter(({ kind }) => kind === 'CONCERN').map(({ text }) => text);
+    return {
+      label: concerns.length > 0 ? 'Push anyway' : 'Push',
+      danger: concerns.length > 0,
+      run: (/** @type {FormData} */ fields) => setConsent({ message: String(fields.get('message')), watch: fields.has('watch'), accepted: concerns }),
+    };
+  }
   return html`<${TaskDialog} ...${task} route="pushes/preview" request=${request} outcome=${outcome} next=${next} />`;
 }
 

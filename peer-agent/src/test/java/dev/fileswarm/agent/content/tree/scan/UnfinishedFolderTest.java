@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.IOException;
@@ -152,9 +153,9 @@ class UnfinishedFolderTest extends ScanFixture {
 
     private List<String> warnings(ScanResult scan) throws AgentException {
         List<String> warnings = new ArrayList<>();
-        PushRequest request =
-                new PushRequest(source.toString(), "model", "", List.of(), LinkPolicy.INSIDE_ONLY, false, false);
-        PushWarnings.report(request, scan.summary(), /* isPrivate= */ false, null, warnings::add);
+        PushRequest request = PushRequest.of(source, PushTarget.parse("model")).build();
+        PushWarnings.report(
+                request, PushWarnings.of(request, scan.summary(), /* isPrivate= */ false, null), warnings::add);
         return warnings;
     }
 }
