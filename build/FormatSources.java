@@ -8,6 +8,7 @@ import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,12 @@ final class FormatSources {
                 cache.addFormatted(text);
                 return true;
             }
-            if (write) Files.writeString(source, formatted);
+            // A failure in another source ends the JVM, which must not leave this one half written.
+            if (write)
+                Files.move(
+                        Files.writeString(Path.of(source + ".formatted"), formatted),
+                        source,
+                        StandardCopyOption.ATOMIC_MOVE);
             return false;
         } catch (IOException | FormatterException e) {
             throw new IllegalStateException(source + ": " + e.getMessage(), e);
