@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -552,5 +553,25 @@ class TreeDownloadsTest {
                 null);
         agents.awaitHolder("anna", version);
         return version;
+    }
+
+    @Test
+    void a_tree_that_is_in_place_is_recorded_although_its_download_is_cancelled() throws Exception {
+        ArtifactVersion version = agents.push(
+                        new TestTree().file("a", "text").writeFolder(folder.resolve("late")), "late")
+                .version();
+        Agent ben = agents.agent("ben");
+        Path placed = folder.resolve("placed");
+        FutureTask<?> cancellation = new FutureTask<>(() -> ben.downloads().cancel(List.of(placed.toString()), false));
+        synchronized (((Trees) ben.trees()).shared()) { // holds up the recording
+            ben.downloads().begin(TreeAgents.request(version, placed));
+            await().until(() -> Files.exists(placed));
+            Thread cancelling = Thread.ofPlatform().start(cancellation);
+            await().until(() -> cancelling.getState() != Thread.State.RUNNABLE);
+        }
+        await().until(cancellation::isDone);
+
+        await().untilAsserted(() ->
+                assertThat(ben.trees().foldersAt(placed.toString())).hasSize(1));
     }
 }
