@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.service;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.Transports;
 import dev.fileswarm.agent.service.gateway.GatewayUsage;
+import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
@@ -57,6 +59,9 @@ public interface AgentMonitor {
 
     /** Returns the served copies. Several partial downloads of a version into one folder are one copy. */
     List<ServedTree> servedTrees() throws IOException;
+
+    /** Names the copies that a withdrawal has left, although they have the same files. */
+    List<Advice> stillServed(List<String> words, List<Share> withdrawn) throws IOException;
 
     /** Returns the read and unread messages of all conversations, oldest first. */
     List<ChatMessage> messages();

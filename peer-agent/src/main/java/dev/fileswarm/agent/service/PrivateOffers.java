@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -46,7 +47,13 @@ public record PrivateOffers(AgentService agent) {
      *
      * @param notified the machines that were sent the notice
      */
-    public record Result(PushReport push, OfferNotice notice, List<String> readers, List<String> notified) {}
+    public record Result(PushReport push, OfferNotice notice, List<String> readers, List<String> notified) {
+        /** Whether a public artifact has the file too. */
+        public boolean isPublic() {
+            return !PushWarning.texts(push.warnings(), PushWarning.Kind.PUBLIC_ALREADY)
+                    .isEmpty();
+        }
+    }
 
     /**
      * Offers one file. The listener gets a warning for each reader that was not notified.
@@ -74,7 +81,7 @@ public record PrivateOffers(AgentService agent) {
             listener.on(
                     new AgentEvent.Note("readers save " + Printable.escaped(fileName) + " as " + notice.fileName()));
         Consumer<String> warnings = text -> listener.on(new AgentEvent.Warning(text));
-        warnIfPublic(file, copies, warnings);
+        warnIfPublic(file, warnings);
         List<String> names =
                 list.readers().stream().map(ReaderList.Reader::name).toList();
         return new Result(push, notice, names, notifyReaders(list, notice, warnings));
@@ -145,18 +152,13 @@ public record PrivateOffers(AgentService agent) {
                 "found no unused artifact name for " + Printable.escaped(fileName), "rename the file");
     }
 
-    private void warnIfPublic(Path file, List<FolderStatus> copies, Consumer<String> warnings)
-            throws AgentException, IOException {
+    private void warnIfPublic(Path file, Consumer<String> warnings) throws AgentException, IOException {
         String shown = Printable.escaped(file.toString());
         // The name of an artifact's share has its owner.
         if (agent.shares().stream()
                 .anyMatch(share ->
                         share.path().equals(file.toString()) && !share.name().contains("/")))
             warnings.accept(shown + " is still offered to every machine too; withdraw it, and repeat this offer");
-        for (FolderStatus copy : copies) {
-            if (!copy.isPrivate())
-                warnings.accept(shown + " was also published to every machine, as " + copy.artifact());
-        }
     }
 
     private List<String> notifyReaders(ReaderList list, OfferNotice notice, Consumer<String> warnings)

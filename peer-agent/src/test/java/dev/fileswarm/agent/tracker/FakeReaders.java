@@ -68,4 +68,15 @@ final class FakeReaders {
     private static String saltOf(String name) {
         return Digest.sha256(name).toString().substring(0, 32);
     }
+
+    Object remove(String owner, String name, String reader) {
+        return set(
+                owner,
+                name,
+                Map.of(
+                        "readers",
+                        namesOf(owner, name).stream()
+                                .filter(listed -> !listed.equals(reader))
+                                .toList()));
+    }
 }

@@ -325,8 +325,13 @@ public final class FakeTracker implements AutoCloseable {
     private Object answer(RecordedRequest request, List<String> path) {
         Map<String, Object> body = body(request);
         String last = path.getLast();
+        if (path.size() == 5
+                && path.get(3).equals("readers")
+                && request.getMethod().equals("DELETE"))
+            return readers.remove(own(request, path.get(1)).name, path.get(2), last);
         if (path.size() == 4 && path.getFirst().equals("artifacts")) {
             if (last.equals("grants")) return readers.grant(path.get(1), path.get(2), signedIn(request));
+
             if (last.equals("readers"))
                 return request.getMethod().equals("PUT")
                         ? readers.set(own(request, path.get(1)).name, path.get(2), body)

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.fleet.subscription.Subscriptions;
 import dev.fileswarm.agent.fleet.subscription.folder.TreeAccess;
+import dev.fileswarm.agent.fleet.subscription.folder.VersionMetadata;
 import dev.fileswarm.agent.peer.transfer.DownLine;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transport.Traffic;
@@ -89,7 +90,8 @@ record DownloadServices(
                 artifacts,
                 new ShrinkGuard(network.tracker().artifacts(), settings.name()),
                 new PatchBases(artifacts, held, indexes::fetchIfAvailable),
-                new PushQuotas(network.tracker(), network.announcer(), storage.trees()));
+                new PushQuotas(network.tracker(), network.announcer(), storage.trees()),
+                VersionMetadata::describe);
         TreeRemover remover = new TreeRemover(storage.trees(), artifacts.removals(), network.pool()::uploads);
         PushRecovery recovery =
                 new PushRecovery(storage.trees(), network.tracker().artifacts());
@@ -109,7 +111,8 @@ record DownloadServices(
         LostVersions lostVersions = new LostVersions(network.tracker(), artifacts.lookup());
         StreamReaders readers = new StreamReaders(
                 transfers, StoreFile.STREAMS.in(settings.file(HomeFile.STORE)), settings.streamCacheBytes());
-        StreamDownloads streams = new StreamDownloads(readers, indexes, lostVersions);
+        StreamDownloads streams = new StreamDownloads(
+                readers, indexes, lostVersions, held.workingCopies().privateStreams());
         JobTargets targets =
                 new JobTargets(unfinished, transfers, indexes, seeder, held, new DiskReserve(settings.reservedSpace()));
         FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);

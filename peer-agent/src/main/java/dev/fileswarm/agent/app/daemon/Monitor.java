@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.peer.transfer.ActiveUpload;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.service.AgentMonitor;
@@ -11,10 +12,12 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.event.Transports;
 import dev.fileswarm.agent.service.gateway.GatewayUsage;
+import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.agent.sharing.download.job.JobManager;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.people.People;
+import dev.fileswarm.agent.sharing.tree.share.RemainingCopies;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -147,5 +150,10 @@ record Monitor(
     @Override
     public void deleteConversation(String conversation) {
         people.history().delete(conversation);
+    }
+
+    @Override
+    public List<Advice> stillServed(List<String> words, List<Share> withdrawn) throws IOException {
+        return RemainingCopies.describe(storeFolder, words, withdrawn);
     }
 }

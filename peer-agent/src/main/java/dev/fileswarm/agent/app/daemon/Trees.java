@@ -35,7 +35,6 @@ import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.connectivity.Connectivity;
 import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
-import dev.fileswarm.agent.sharing.tree.share.PushSupervisor;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
@@ -84,7 +83,7 @@ record Trees(
     @Override
     public PushPreview previewPush(PushRequest request, PushPreview.EntryListener entries, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> publisher.preview(request, PushSupervisor.NONE, entries, listener));
+        return DiskProblems.explaining(() -> watched.preview(request, entries, listener));
     }
 
     @Override

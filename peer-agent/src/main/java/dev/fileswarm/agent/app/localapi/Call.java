@@ -42,6 +42,7 @@ record Call(Method method) {
             Map.entry("AgentService.stream", 2),
             Map.entry("DownloadsService", 2),
             Map.entry("FilesService", 6),
+            Map.entry("FilesService.mountsBelow", 7),
             Map.entry("LookupService", 2),
             Map.entry("LookupService.archives", 5),
             Map.entry("LookupService.tag", 6),

@@ -19,4 +19,7 @@ public interface FilesService {
 
     /** Returns the identity of each absolute path. */
     List<Identity> identify(List<String> paths) throws AgentException, IOException;
+
+    /** Returns the mount points below a real path. */
+    List<String> mountsBelow(String path) throws AgentException, IOException;
 }

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.app.localapi;
 import dev.fileswarm.agent.app.localapi.FilesService.Identity;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.content.store.MountTable;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -13,12 +15,11 @@ import dev.fileswarm.agent.service.subscription.Subscription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +27,11 @@ import org.jspecify.annotations.Nullable;
  * The paths that a call has the agent read or write. Each must mean the same file to the caller and to the agent.
  *
  * @param mayBeAgentsOwn whether a path may lie in a folder that only the agent has, as when a sidecar subscribes to the agent's volume
+ * @param exclude the patterns of what the call leaves alone in a folder; null if it reads and writes nothing below its paths
  */
 @NullMarked
-record HandedPaths(List<Path> paths, boolean mayBeAgentsOwn) {
-    private static final Identity MISSING = new Identity("missing", "", /* isOnShare= */ false);
-    private static final Identity UNKNOWN = new Identity("unknown", "", /* isOnShare= */ false);
-    private static final String SHARE_TYPES = "nfs4?|cifs|smb3|ceph|lustre|beegfs|9p|virtiofs|fuse(?!.*overlay).*";
-
+record HandedPaths(
+        List<Path> paths, boolean mayBeAgentsOwn, @Nullable List<String> exclude) {
     /** Leaves out a path that only names an entry of the agent's lists, as in {@code withdraw}. */
     static HandedPaths of(Call call, Object[] arguments) {
         List<Path> paths = new ArrayList<>();
@@ -45,7 +44,16 @@ record HandedPaths(List<Path> paths, boolean mayBeAgentsOwn) {
         } catch (InvalidPathException e) {
             // the agent refuses it
         }
-        return new HandedPaths(paths, call.name().equals("SubscriptionsService.subscribe"));
+        return new HandedPaths(
+                paths,
+                call.name().equals("SubscriptionsService.subscribe"),
+                paths.isEmpty() ? null : excludeOf(call, arguments[0]));
+    }
+
+    private static @Nullable List<String> excludeOf(Call call, Object request) {
+        if (request instanceof PushRequest push) return push.options().exclude();
+        if (request instanceof FetchRequest.Tree fetch) return fetch.tree().exclude();
+        return request instanceof OfferRequest || call.name().equals("AgentService.seed") ? List.of() : null;
     }
 
     private static List<String> pathsIn(String call, @Nullable Object argument) {
@@ -75,15 +83,44 @@ record HandedPaths(List<Path> paths, boolean mayBeAgentsOwn) {
 
     /** Fails if the agent sees another file. A path that does not exist yet is judged by the folder that will hold it. */
     void requireSameIn(FilesService agent) throws AgentException, IOException {
+        requireSame(paths, agent);
+        if (exclude == null) return;
+        for (Path path : paths) {
+            if (!Files.isDirectory(path)) continue;
+            Path root = path.toRealPath();
+            List<Path> mounts = mountsBelow(root, agent).map(Path::of).toList();
+            if (mounts.isEmpty()) continue;
+            ScanOptions options = ScanOptions.DEFAULT.withExcludes(exclude);
+            requireSame(
+                    mounts.stream()
+                            .filter(mount -> !options.leavesOut(root, mount))
+                            .toList(),
+                    agent);
+        }
+    }
+
+    private static Stream<String> mountsBelow(Path root, FilesService agent) throws AgentException, IOException {
+        Stream<String> own = MountTable.read().below(root).stream();
+        try {
+            return Stream.concat(own, agent.mountsBelow(root.toString()).stream())
+                    .distinct();
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.OTHER_VERSION)) return own; // release 0.7.0 still serves downloads
+            throw e;
+        }
+    }
+
+    private void requireSame(List<Path> paths, FilesService agent) throws AgentException, IOException {
         List<String> existing = new ArrayList<>();
         for (Path path : paths) existing.add(nearestExisting(path).toString());
-        List<Identity> here = identify(existing);
+        List<Identity> here = new OwnFileSystem().identify(existing);
         List<Identity> there = agent.identify(existing);
         for (int i = 0; i < existing.size(); i++) {
-            if (there.get(i).key().equals(here.get(i).key()) || there.get(i).equals(UNKNOWN)) continue;
+            if (there.get(i).key().equals(here.get(i).key()) || there.get(i).equals(OwnFileSystem.UNKNOWN)) continue;
             Path found = Path.of(existing.get(i));
-            boolean wasJustReplaced =
-                    !identityOf(existing.get(i)).key().equals(here.get(i).key());
+            boolean wasJustReplaced = !OwnFileSystem.identityOf(existing.get(i))
+                    .key()
+                    .equals(here.get(i).key());
             if (wasJustReplaced || isAgentsOwn(paths.get(i), found, agent)) continue;
             if (!isOnOneShare(found, here.get(i), there.get(i), agent)) throw differs(paths.get(i));
         }
@@ -99,7 +136,7 @@ record HandedPaths(List<Path> paths, boolean mayBeAgentsOwn) {
     /** Two mounts are of one share if the agent sees a file that this process creates. On a read-only one, the stamps must do. */
     private static boolean isOnOneShare(Path path, Identity here, Identity there, FilesService agent)
             throws AgentException, IOException {
-        if (there.equals(MISSING) || !(here.isOnShare() || there.isOnShare())) return false;
+        if (there.equals(OwnFileSystem.MISSING) || !(here.isOnShare() || there.isOnShare())) return false;
         boolean isFolder = Files.isDirectory(path);
         if (!isFolder && !here.stamp().equals(there.stamp())) return false;
         String name = ".mount." + UUID.randomUUID() + ".part";
@@ -117,36 +154,7 @@ record HandedPaths(List<Path> paths, boolean mayBeAgentsOwn) {
     }
 
     private static boolean existsFor(FilesService agent, Path path) throws AgentException, IOException {
-        return !agent.identify(List.of(path.toString())).contains(MISSING);
-    }
-
-    /** Implements {@link FilesService} for this process. */
-    static List<Identity> identify(List<String> paths) {
-        List<Identity> identities = new ArrayList<>();
-        for (String path : paths) identities.add(identityOf(path));
-        return identities;
-    }
-
-    private static boolean isOnShare(Path path) {
-        try {
-            return Files.getFileStore(path).type().matches(SHARE_TYPES);
-        } catch (IOException e) {
-            return false; // a chroot may not list its mounts
-        }
-    }
-
-    private static Identity identityOf(String path) {
-        try {
-            BasicFileAttributes file = Files.readAttributes(Path.of(path), BasicFileAttributes.class);
-            return new Identity(
-                    String.valueOf(file.fileKey()),
-                    file.size() + " " + file.lastModifiedTime(),
-                    isOnShare(Path.of(path)));
-        } catch (NoSuchFileException e) {
-            return MISSING;
-        } catch (IOException | InvalidPathException e) {
-            return UNKNOWN; // the call itself says why
-        }
+        return !agent.identify(List.of(path.toString())).contains(OwnFileSystem.MISSING);
     }
 
     private static Path nearestExisting(Path path) {

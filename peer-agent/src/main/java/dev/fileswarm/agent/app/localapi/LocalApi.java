@@ -31,7 +31,7 @@ public final class LocalApi implements AutoCloseable {
             config.routes.before(access::check);
             Routes routes = new Routes(config.routes, extensions);
             routes.serve(AgentService.class, service);
-            routes.serve(FilesService.class, HandedPaths::identify);
+            routes.serve(FilesService.class, new OwnFileSystem());
             for (Extension extension : extensions) extension.addRoutes(routes);
         });
         server.start("127.0.0.1", 0);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.page;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
@@ -71,6 +72,9 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         }
     }
 
+    /** How many items were withdrawn, and what other machines can still download. */
+    record Withdrawal(int count, List<String> stillServed) {}
+
     /** Absolute paths, and the concerns that the user has accepted. */
     record Offer(List<String> paths, @Nullable List<String> accepted) {
         Offer {
@@ -107,6 +111,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
             Objects.requireNonNull(path);
             Objects.requireNonNull(name);
             Objects.requireNonNull(message);
+            if (readers != null && readers.isEmpty()) throw new IllegalArgumentException("no reader is named");
         }
     }
 
@@ -119,10 +124,16 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 Push.class,
                 (push, events, _) -> agent.trees().previewPush(requestFor(push), _ -> {}, events::accept));
         api.stream("pushes", Push.class, (push, events, _) -> push(push, events::accept));
-        api.call(
-                "withdrawals",
-                Selection.class,
-                selection -> agent.withdraw(selection.paths()).size());
+        api.call("withdrawals", Selection.class, this::withdraw);
+    }
+
+    private Withdrawal withdraw(Selection selection) throws AgentException, IOException {
+        List<Share> withdrawn = agent.withdraw(selection.paths());
+        return new Withdrawal(
+                withdrawn.size(),
+                monitor.stillServed(selection.paths(), withdrawn).stream()
+                        .map(Advice::text)
+                        .toList());
     }
 
     private List<Served> served() throws AgentException, IOException {
@@ -180,12 +191,14 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
     private PushReport push(Push push, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         PushRequest request = requestFor(push);
-        if (push.readers() != null
-                && agent.readers().replace(push.name(), push.readers()).hadPublicVersions()) {
+        boolean becomesPrivate = !request.readers().isEmpty()
+                && agent.readers().checkReplace(push.name(), request.readers()).isEmpty();
+        PushReport report = agent.trees().push(request, listener);
+        if (becomesPrivate && report.version().number() > 1) {
             listener.on(new AgentEvent.Note(
                     "The artifact is private now. Its earlier versions, and files unchanged since, were public."));
         }
-        return agent.trees().push(request, listener);
+        return report;
     }
 
     private PushRequest requestFor(Push push) throws AgentException, IOException {

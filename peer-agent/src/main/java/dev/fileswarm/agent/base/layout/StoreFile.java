@@ -13,6 +13,7 @@ public enum StoreFile {
     WITHDRAWN("withdrawn"),
     INDEXES("indexes"),
     STREAMS("streams"),
+    PRIVATE_STREAMS("private-streams.json"),
     GATEWAY("gateway"),
     BUCKET_CACHE("bucket-cache"),
     TRANSIT("transit");

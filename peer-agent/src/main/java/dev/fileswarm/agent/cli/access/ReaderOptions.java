@@ -31,20 +31,16 @@ public final class ReaderOptions {
         return parse(lists);
     }
 
-    /** Sets the readers if the option was given. Call this before the push, so that no version is public in between. */
-    public void apply(AgentService agent, String artifact, Output output) throws AgentException, IOException {
-        if (!lists.isEmpty()) report(agent.readers().replace(artifact, readers()), output, /* describes= */ true);
-    }
-
-    /** Reports the readers that a push has set. A terminal's result line names them too. */
+    /** Reports the readers that a push has set. Without {@code describes}, the caller names them. */
     public static void reportAfterPush(
-            AgentService agent, ArtifactVersion pushed, Optional<ReaderList> former, Output output) throws IOException {
+            AgentService agent, ArtifactVersion pushed, Optional<ReaderList> former, Output output, boolean describes)
+            throws IOException {
         boolean hadPublicVersions = former.isEmpty() && pushed.number() > 1;
         try {
             agent.readers()
                     .find(pushed.owner() + "/" + pushed.name())
                     .map(list -> new ReadersService.Change(list, former.orElse(null), hadPublicVersions))
-                    .ifPresent(change -> report(change, output, !output.isForPerson()));
+                    .ifPresent(change -> report(change, output, describes));
         } catch (AgentException e) {
             output.warn("the readers are set, but cannot be listed: " + e.getMessage());
         }

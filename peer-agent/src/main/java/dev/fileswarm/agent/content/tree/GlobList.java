@@ -45,9 +45,20 @@ public final class GlobList {
     public Match match(List<String> names, boolean isFolder) {
         for (int at = globs.size() - 1; at >= 0; at--) {
             PathGlob glob = globs.get(at);
-            if (glob.matches(names, isFolder)) return glob.isNegated() ? Match.NEGATED : Match.MATCHED;
+            if (!glob.matches(names, isFolder, /* isExact= */ false)) continue;
+            // Of two spellings of one pattern, the exact one decides.
+            PathGlob deciding = globs.reversed().stream()
+                    .filter(other -> other.isSpellingOf(glob) && other.matches(names, isFolder, /* isExact= */ true))
+                    .findFirst()
+                    .orElse(glob);
+            return deciding.isNegated() ? Match.NEGATED : Match.MATCHED;
         }
         return Match.NONE;
+    }
+
+    /** Whether renaming a folder of this name can change what matches below it. */
+    public boolean leadsThrough(String folderName) {
+        return globs.stream().anyMatch(glob -> glob.leadsThrough(folderName));
     }
 
     /** Whether the list matches the path or a folder above it. The deepest match decides. */

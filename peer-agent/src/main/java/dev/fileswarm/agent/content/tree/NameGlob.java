@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A glob for one name: {@code *}, {@code ?}, bracket expressions and backslash escapes, matched by code point. */
 final class NameGlob {
@@ -28,19 +29,31 @@ final class NameGlob {
 
     private final List<IntPredicate> tokens;
 
+    /** The same in Unicode's composed form; null for a glob of ASCII, which has no other. */
+    private final @Nullable List<IntPredicate> composedTokens;
+
     /** @throws IllegalArgumentException with the reason, if the glob is malformed */
     NameGlob(String glob) {
         this.tokens = new Parser(glob).tokens();
+        this.composedTokens = glob.chars().allMatch(character -> character < 0x80)
+                ? null
+                : new Parser(TreePaths.composed(glob)).tokens();
+    }
+
+    /** Unless the match must be exact, an accent matches in either of its forms. */
+    boolean matches(String name, boolean isExact) {
+        return matches(tokens, name)
+                || (!isExact && composedTokens != null && matches(composedTokens, TreePaths.composed(name)));
     }
 
     /** Backtracks only to the latest star, so the time is at most the product of the two lengths. */
-    boolean matches(String name) {
+    private static boolean matches(List<IntPredicate> tokens, String name) {
         int token = 0;
         int at = 0;
         int tokenAfterStar = -1;
         int starEnd = 0;
         while (at < name.length()) {
-            if (isStar(token)) {
+            if (isStar(tokens, token)) {
                 tokenAfterStar = ++token;
                 starEnd = at;
             } else if (token < tokens.size() && tokens.get(token).test(name.codePointAt(at))) {
@@ -54,11 +67,11 @@ final class NameGlob {
                 return false;
             }
         }
-        while (isStar(token)) token++;
+        while (isStar(tokens, token)) token++;
         return token == tokens.size();
     }
 
-    private boolean isStar(int token) {
+    private static boolean isStar(List<IntPredicate> tokens, int token) {
         return token < tokens.size() && STAR.equals(tokens.get(token));
     }
 

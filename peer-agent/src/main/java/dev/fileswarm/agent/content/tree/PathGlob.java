@@ -13,6 +13,7 @@ final class PathGlob {
     private final boolean isNegated;
     private final boolean isFolderOnly;
     private final boolean isAnchored;
+    private final String composed;
     private final List<NameGlob> parts = new ArrayList<>();
 
     /** @throws IllegalArgumentException with the reason, if the pattern is malformed */
@@ -21,6 +22,7 @@ final class PathGlob {
         isFolderOnly = pattern.endsWith("/");
         String glob = pattern.substring(isNegated ? 1 : 0, pattern.length() - (isFolderOnly ? 1 : 0));
         isAnchored = glob.contains("/");
+        composed = TreePaths.composed(glob);
         for (String part : glob.split("/", -1)) {
             if (part.isEmpty() || part.equals(".")) continue;
             boolean isAnyDepth = part.length() > 1 && part.chars().allMatch(character -> character == '*');
@@ -31,13 +33,23 @@ final class PathGlob {
         if (ANY_DEPTH.equals(parts.getLast())) parts.add(ANY_NAME);
     }
 
+    boolean isSpellingOf(PathGlob other) {
+        return composed.equals(other.composed);
+    }
+
+    /** Whether a match can depend on a folder of this name above the path. */
+    boolean leadsThrough(String folderName) {
+        return parts.subList(0, parts.size() - 1).stream()
+                .anyMatch(part -> !ANY_DEPTH.equals(part) && part.matches(folderName, /* isExact= */ false));
+    }
+
     boolean isNegated() {
         return isNegated;
     }
 
     /** Whether the pattern matches the path itself. Backtracks only to the latest {@code **}. */
-    boolean matches(List<String> names, boolean isFolder) {
-        if ((isFolderOnly && !isFolder) || !parts.getLast().matches(names.getLast())) return false;
+    boolean matches(List<String> names, boolean isFolder, boolean isExact) {
+        if ((isFolderOnly && !isFolder) || !parts.getLast().matches(names.getLast(), isExact)) return false;
         if (!isAnchored) return true;
         int part = 0;
         int partAfterGap = -1;
@@ -46,7 +58,7 @@ final class PathGlob {
             if (part < parts.size() && ANY_DEPTH.equals(parts.get(part))) {
                 partAfterGap = ++part;
                 gapEnd = name;
-            } else if (part < parts.size() && parts.get(part).matches(names.get(name))) {
+            } else if (part < parts.size() && parts.get(part).matches(names.get(name), isExact)) {
                 part++;
                 name++;
             } else if (partAfterGap >= 0) {

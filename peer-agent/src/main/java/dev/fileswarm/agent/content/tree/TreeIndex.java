@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.tree.IndexReader.Position;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -74,7 +75,7 @@ public final class TreeIndex implements AutoCloseable {
     public Optional<TreeIndex> at(String path) {
         if (subtree != null) throw new IllegalStateException("this is a view already");
         if (path.isEmpty()) return Optional.of(this);
-        return find(path)
+        return findTyped(path)
                 .filter(root -> !(root instanceof TreeEntry.Link))
                 .map(root -> isSingleFile() ? this : new TreeIndex(this, new Subtree(root)));
     }
@@ -232,6 +233,20 @@ public final class TreeIndex implements AutoCloseable {
     /** The entry with exactly this path. Links are not followed. */
     public Optional<TreeEntry> find(String path) {
         return ceiling(path).filter(entry -> entry.path().equals(path));
+    }
+
+    /** Like {@link #find}, but a name that is not there exactly may have its accents in another form. */
+    public Optional<TreeEntry> findTyped(String path) {
+        Optional<TreeEntry> found = find(path);
+        if (found.isPresent()) return found;
+        for (String name : path.split("/", -1)) {
+            String folder = found.map(TreeEntry::path).orElse("");
+            found = Spellings.of(name).stream()
+                    .flatMap(spelling -> find(TreePaths.child(folder, spelling)).stream())
+                    .findFirst();
+            if (found.isEmpty()) break;
+        }
+        return found;
     }
 
     /** The entries directly in a folder, whose path is empty for the root. Skips over what is below them without reading it. */

@@ -75,4 +75,9 @@ public record TreeMetadata(Path folder) {
     public Path keyless() {
         return folder.resolve("keyless-3"); // renamed whenever the search learns to find more
     }
+
+    /** What the ignore files and patterns of a push have left out. Absent if there is nothing to remember. */
+    public Path leftOut() {
+        return folder.resolve("left-out.json");
+    }
 }

@@ -69,7 +69,7 @@ public final class OpenTree implements AutoCloseable {
                 current = new TreeEntry.Folder(TreePaths.parent(current.path()));
                 continue;
             }
-            Optional<TreeEntry> found = index().find(TreePaths.child(current.path(), name));
+            Optional<TreeEntry> found = index().findTyped(TreePaths.child(current.path(), name));
             if (found.isEmpty()) return found;
             if (found.get() instanceof TreeEntry.Link link) {
                 if (link.target().startsWith("/") || ++linksFollowed > MAX_LINKS_FOLLOWED) return Optional.empty();

@@ -10,6 +10,8 @@ public record PushWarning(Kind kind, String text) {
     public enum Kind {
         /** The push drops another writer's changes, or publishes what was kept back. A person is asked, and a watch holds. */
         CONCERN,
+        /** The readers of this push do not protect its files. */
+        PUBLIC_ALREADY,
         SECRET,
         /** A file or a folder is still being written. */
         UNFINISHED,
@@ -25,7 +27,7 @@ public record PushWarning(Kind kind, String text) {
         }
 
         boolean failsStrictPush() {
-            return this != CONCERN;
+            return this != CONCERN && this != PUBLIC_ALREADY;
         }
     }
 

@@ -68,10 +68,15 @@ public final class ShrinkGuard {
                             + Count.of(current.files(), "file") + ") on every receiver",
                     "check the path, the exclusions and that the disk is mounted; to push it anyway, add --allow-empty");
         }
-        if (2L * scan.fileCount() < current.files())
-            return shrank("files", Long.toString(scan.fileCount()), Long.toString(current.files()), former);
-        if (2 * scan.totalFileBytes() < current.size())
-            return shrank("bytes", PlainFiles.size(scan.totalFileBytes()), PlainFiles.size(current.size()), former);
+        return compare(scan, current.files(), current.size(), former);
+    }
+
+    /** Warns if a scan has less than half of a former version's files or bytes. */
+    public static Optional<PushWarning> compare(ScanSummary scan, long files, long bytes, String former) {
+        if (2L * scan.fileCount() < files)
+            return shrank("files", Long.toString(scan.fileCount()), Long.toString(files), former);
+        if (2 * scan.totalFileBytes() < bytes)
+            return shrank("bytes", PlainFiles.size(scan.totalFileBytes()), PlainFiles.size(bytes), former);
         return Optional.empty();
     }
 

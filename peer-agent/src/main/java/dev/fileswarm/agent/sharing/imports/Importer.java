@@ -7,6 +7,8 @@ import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -39,6 +41,8 @@ public final class Importer {
     private static final List<String> EXCLUDE_NOTHING = List.of("!*");
 
     private final TreesService trees;
+    private final ReadersService readerLists;
+    private final List<String> readers;
     private final PeerName self;
     private final Path importsFolder;
     private final Path storeFolder;
@@ -50,16 +54,20 @@ public final class Importer {
      *
      * @param importsFolder holds unfinished downloads, and should be on the file system of the store
      * @param isStrict whether every safety warning of a push is shown, and fails the import
+     * @param readers see {@link PushRequest#readers}
      */
     public Importer(
-            TreesService trees,
+            AgentService agent,
             PeerName self,
             Path importsFolder,
             Path storeFolder,
             boolean isStrict,
+            List<String> readers,
             ImportListener listener) {
 
-        this.trees = trees;
+        this.trees = agent.trees();
+        this.readerLists = agent.readers();
+        this.readers = readers;
         this.self = self;
         this.importsFolder = importsFolder;
         this.storeFolder = storeFolder;
@@ -101,6 +109,7 @@ public final class Importer {
     private PushRequest.Builder request(Path root, PushTarget target, LinkPolicy links) {
         return PushRequest.of(root, target)
                 .options(new PushOptions(EXCLUDE_NOTHING, links, /* snapshot= */ true))
+                .readers(readers)
                 .flag(Flag.MOVE)
                 .flag(Flag.STRICT, isStrict);
     }
@@ -121,7 +130,7 @@ public final class Importer {
                 .flag(Flag.VOUCHED_FOR, draft.isVouchedFor())
                 .build();
         try {
-            PushReport pushed = trees.push(request, listener::on);
+            PushReport pushed = trees.push(request, listener);
             TagChange.warningAbout(pushed.superseded()).ifPresent(listener::warn);
             return pushed;
         } catch (AgentException e) {
@@ -143,6 +152,7 @@ public final class Importer {
             throw explain(e);
         }
         TagChange change = move(target.tag().name(), snapshot.version(), target.strategy());
+        if (!readers.isEmpty()) readerLists.replace(artifactOf(target), readers);
         TagChange.warningAbout(change.superseded()).ifPresent(listener::warn);
         return change;
     }

@@ -5,6 +5,7 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Seeds;
+import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -119,6 +120,7 @@ class TeamWorkTest {
             int choice = random.nextInt(100);
             if (choice < 34) edit();
             else if (choice < 54 && isWriter) push(random.nextBoolean());
+            else if (choice < 60 && isWriter) restoreBackup();
             else if (choice < 86) get(pick(List.of("", "", "train/", "test/", "train/deep/")), random.nextInt(5) == 0);
             else if (choice < 90) move();
             else if (choice < 94) pushWithoutName();
@@ -137,6 +139,28 @@ class TeamWorkTest {
             else if (before.containsKey(path))
                 Files.move(folder.resolve(path), place(other), StandardCopyOption.REPLACE_EXISTING);
             model.edited(before, disk());
+        }
+
+        /** Replaces the folder by a copy from before an update. A conditional push must then not undo that update. */
+        private void restoreBackup() throws Exception {
+            Map<String, String> before = disk();
+            if (publisher == this || !before.equals(expected.base)) return;
+            Path backup = root.resolve("backup-" + history.size());
+            assertThat(new ProcessBuilder("cp", pick(List.of("-a", "-r")), folder.toString(), backup.toString())
+                            .start()
+                            .waitFor())
+                    .isZero();
+            get("", false);
+            if (disk().equals(before)) return;
+            log("restores a backup");
+            Path updated = Files.move(folder, root.resolve("updated-" + history.size()));
+            Files.move(backup, folder);
+            Folders.deleteRecursively(updated);
+            PushRequest request =
+                    request(ARTIFACT).toBuilder().flag(Flag.IF_CURRENT).build();
+            assertThat(failureOf(() -> trees().push(request, NOBODY)).code()).isEqualTo("not-current");
+            for (String path : TeamModel.PATHS) write(path, model.latest().get(path));
+            get("", true);
         }
 
         /** Others can download from a moved folder once its owner has used it. */

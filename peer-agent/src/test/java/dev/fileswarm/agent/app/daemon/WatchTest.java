@@ -6,10 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.fileswarm.agent.content.store.SmallDisk;
-import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
-import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
@@ -17,56 +14,18 @@ import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.offer.Share;
-import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
-import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
-import dev.fileswarm.agent.sharing.tree.watch.WatchTiming;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Anna watches {@code docs}, and Ben downloads what its tag points to. */
 @Tag("slow")
-class WatchTest {
-
-    private static final WatchTiming FAST = new WatchTiming(Duration.ofMillis(30));
-    private static final String DOCS = "anna/docs";
-    private static final String TOKEN = "ghp_" + "a1B2".repeat(9);
-
-    @TempDir
-    Path folder;
-
-    private TreeAgents agents;
-    private Path docs;
-    private final List<Process> writers = new ArrayList<>();
-
-    @BeforeEach
-    void createFolder() throws Exception {
-        agents = new TreeAgents(folder);
-        docs = Files.createDirectories(folder.resolve("docs/sub")).getParent();
-        write("a.txt", "first");
-        write("sub/b.txt", "bee");
-        write("ballast", "x".repeat(40_000));
-    }
-
-    @AfterEach
-    void stop() {
-        writers.forEach(Process::destroy);
-        agents.close();
-    }
-
+class WatchTest extends WatchFixture {
     @Test
     void edits_renames_and_deletions_arrive_without_the_files_of_editors() throws Exception {
         write(".a.txt.swp", "swap");
@@ -289,68 +248,5 @@ class WatchTest {
         assertThat(served()).isEmpty();
         agents.stop("anna");
         assertThat(anna().watches()).isEmpty();
-    }
-
-    private TreesService anna() throws Exception {
-        agents.agent("anna").watches().start(FAST);
-        return agents.agent("anna").trees();
-    }
-
-    private PushRequest request(String... exclude) {
-        return PushRequest.of(docs, PushTarget.parse("docs"))
-                .options(new PushOptions(List.of(exclude), LinkPolicy.INSIDE_ONLY, false))
-                .build();
-    }
-
-    private void watch(int keep) throws Exception {
-        anna().push(request().toBuilder().watchKeep(keep).build(), NOBODY);
-        awaitVersion(1, State.CURRENT);
-    }
-
-    /** In one step, so that each call makes one version however slow the machine is. */
-    private void write(String path, String text) throws IOException {
-        Files.move(
-                Files.writeString(folder.resolve("draft"), text), docs.resolve(path), StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** Replaces a file with one that another process has open for writing. */
-    private void keepOpen(String path) throws IOException {
-        Path draft = Files.writeString(folder.resolve("draft"), "half");
-        writers.add(new ProcessBuilder("cat")
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(draft.toFile()))
-                .start());
-        Files.move(draft, docs.resolve(path), StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private WatchStatus status() throws Exception {
-        return anna().watches().getFirst();
-    }
-
-    private WatchStatus awaitVersion(long number, State state) throws Exception {
-        TreesService trees = anna();
-        return await().until(
-                        () -> trees.watches().getFirst(),
-                        status -> status.version() == number && status.state() == state);
-    }
-
-    private void awaitProblem(String text) {
-        await().until(
-                        this::status,
-                        status ->
-                                status.state() == State.HELD && status.problem().contains(text));
-    }
-
-    private List<Long> served() throws IOException {
-        return StoredTrees.list(agents.home("anna").resolve("store")).stream()
-                .map(TreeCopy::version)
-                .toList();
-    }
-
-    private Path download(String reference) throws Exception {
-        ArtifactVersion version = anna().resolve(reference).version();
-        Path target = Files.createTempDirectory(folder, "got").resolve("docs");
-        agents.awaitHolder("anna", version);
-        agents.agent("ben").fetch(TreeAgents.request(version, target), NOBODY);
-        return target;
     }
 }

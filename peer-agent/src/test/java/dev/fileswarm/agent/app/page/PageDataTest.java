@@ -123,6 +123,34 @@ class PageDataTest {
     }
 
     @Test
+    void a_refused_push_keeps_the_readers_and_stopping_names_the_other_copies() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        Files.writeString(source.resolve("pay"), "figures");
+        Path ignored = Files.writeString(source.resolve(".fileswarmignore"), "pay");
+        ArtifactVersion version = agents.push(source, "docs").version();
+        agents.agent("anna")
+                .fetch(
+                        new FetchRequest.Tree(
+                                version.body(),
+                                TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ false),
+                                new FetchTarget(folder, "copy", /* force= */ false),
+                                FetchOptions.DEFAULT),
+                        _ -> {});
+        Files.delete(ignored);
+
+        try (OpenPage page = open("anna")) {
+            JsonNode refusal = page.post(
+                    "pushes",
+                    Map.of("path", source.toString(), "name", "docs", "message", "", "readers", List.of("@lab")));
+            assertThat(refusal.path("code").asString("")).isEqualTo("not-confirmed");
+            assertThat(agents.agent("anna").readers().find("docs")).isEmpty();
+            assertThat(page.post("withdrawals", Map.of("paths", List.of(source.toString())))
+                            .toString())
+                    .contains("still served from " + folder.resolve("copy"));
+        }
+    }
+
+    @Test
     void a_download_of_a_subfolder_is_updated_from_that_subfolder() throws Exception {
         Path data = Files.createDirectories(folder.resolve("source/data"));
         Files.writeString(data.resolve("a"), "first");

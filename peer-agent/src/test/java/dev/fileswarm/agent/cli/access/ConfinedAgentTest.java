@@ -9,6 +9,7 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.Main;
+import dev.fileswarm.agent.content.store.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,9 @@ class ConfinedAgentTest {
                 install -d -m 770 -o 54321 team
                 mount --bind volume volume
                 mount -t tmpfs none tmp
+                mkdir -p project/sub mixed/sub
+                touch project/a mixed/a
+                mount -t tmpfs none project/sub
                 mkdir tmp/dist tmp/only-there
                 touch tmp/only-there.txt
                 echo agent | tee tmp/dist/a tmp/x
@@ -102,6 +106,9 @@ class ConfinedAgentTest {
                 "get ben/model --into tmp --dry-run",
                 "get ben/model --reuse tmp/x",
                 "push tmp/dist",
+                "push project",
+                "offer project",
+                "get ben/model -o project --force",
                 "push tmp/dist --watch",
                 "push volume --reuse tmp/dist",
                 "offer volume/a tmp/only-here",
@@ -124,6 +131,14 @@ class ConfinedAgentTest {
 
         assertThat(here.resolve("volume/new/f")).hasContent("data");
         assertThat(anna.run("get", "f", "--into", "tmp", "-o", "-").out()).isEqualTo("data");
+    }
+
+    @Test
+    void a_mount_of_the_commands_own_counts_unless_it_is_left_out() throws Exception {
+        try (SmallDisk _ = SmallDisk.mount(here.resolve("mixed/sub"), 100)) {
+            assertThat(anna.run("push", "mixed").err()).contains("mixed/sub", "different mounts");
+            succeed(anna, "push", "mixed", "--exclude", "sub/");
+        }
     }
 
     @Test

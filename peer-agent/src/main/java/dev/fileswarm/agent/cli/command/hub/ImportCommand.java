@@ -22,6 +22,7 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.gateway.hub.HubClient;
 import dev.fileswarm.agent.gateway.hub.HubImport;
 import dev.fileswarm.agent.gateway.hub.HubSource;
+import dev.fileswarm.agent.service.ReadersService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -42,6 +43,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -72,6 +74,9 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(title = "Wait for the result", options = RolloutOptions.WAITING)
 public final class ImportCommand extends Command {
     private static final String SYNTAX = "hf://[datasets/]ORG/REPO[@REV]";
+
+    /** Stands for the scope of an artifact that is about to become private. No version has it. */
+    private static final Scope FUTURE_SCOPE = new Scope("0".repeat(32));
 
     @Parameters(
             index = "0",
@@ -154,18 +159,23 @@ public final class ImportCommand extends Command {
         Goal goal = rolloutOptions.goal();
         PeerName self = member().requireName();
         String artifact = Objects.requireNonNullElse(target.owner(), self) + "/" + target.name();
-        readers.apply(agent().start(), artifact, output());
-        Scope scope =
-                agent().start().readers().find(artifact).map(ReaderList::scope).orElse(Scope.PUBLIC);
+        boolean setsReaders = !readers.readers().isEmpty();
+        ReadersService lists = agent().start().readers();
+        Optional<ReaderList> former =
+                setsReaders ? lists.checkReplace(artifact, readers.readers()) : lists.find(artifact);
+        Scope scope = former.map(ReaderList::scope).orElse(setsReaders ? FUTURE_SCOPE : Scope.PUBLIC);
         Importer importer = new Importer(
-                agent().start().trees(),
+                agent().start(),
                 self,
                 home().file(HomeFile.IMPORTS),
                 home().file(HomeFile.STORE),
                 strict,
+                readers.readers(),
                 new Reporter(output()));
         ImportReport report = DiskProblems.explaining(() -> task.run(importer, filter, scope));
         output().progress("");
+        if (setsReaders)
+            ReaderOptions.reportAfterPush(agent().start(), report.version(), former, output(), /* describes= */ true);
         Map<String, Object> fields = print(origin, target, report);
         RolloutId rollout = RolloutId.of(report.version(), target.tag(), report.counter());
         if (!target.strategy().equals(Strategy.NONE) && !goal.waits())

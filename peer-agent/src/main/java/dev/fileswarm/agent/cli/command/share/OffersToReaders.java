@@ -71,7 +71,9 @@ record OffersToReaders(Invocation invocation, List<String> readers) {
         output.line(
                 Style.SUCCESS.of("offered "),
                 Style.STRONG.of(notice.fileName()),
-                Style.PLAIN.of("  " + Sizes.of(version.size()) + ", only to " + String.join(", ", result.readers())));
+                Style.PLAIN.of("  " + Sizes.of(version.size())
+                        + (result.isPublic() && output.isForPerson() ? ", which is public already, to " : ", only to ")
+                        + String.join(", ", result.readers())));
         output.line(
                 Style.PLAIN.of(
                         result.notified().isEmpty()

@@ -213,7 +213,8 @@ public final class PushCommand extends Command implements Resumable {
         long startNanos = System.nanoTime();
         PushReport report = input.use(request, () -> pushMakingRoom(request));
         if (setsReaders)
-            ReaderOptions.reportAfterPush(agent().start(limits), report.version(), formerReaders, output());
+            ReaderOptions.reportAfterPush(
+                    agent().start(limits), report.version(), formerReaders, output(), !output().isForPerson());
         if (report.created()
                 && report.version().number() == 1
                 && request.target().owner() == null) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.output.Output;
@@ -8,20 +9,24 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.scan.ListedEntry;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.sharing.tree.work.FolderScans;
+import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
+import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -41,7 +46,7 @@ record PushDryRun(Invocation invocation, PushRequest request) {
         Optional<PushPreview> preview = askAgent();
         ScanSummary summary = preview.isPresent()
                 ? preview.get().summary()
-                : TreeScanner.dryRun(Path.of(request.path()), FolderScans.like(request.options()), this::print);
+                : TreeScanner.dryRun(Path.of(request.path()), scanOptions(), this::print);
         PushLines.printLeftOut(output, summary);
         PushWarnings.report(
                 request,
@@ -59,7 +64,14 @@ record PushDryRun(Invocation invocation, PushRequest request) {
         return ExitStatus.OK;
     }
 
-    /** The agent hashes the changed files, so it is asked only if it has a record to compare them with. */
+    private ScanOptions scanOptions() throws AgentException, IOException {
+        PushTarget target = request.target();
+        PeerName owner = target.owner() == null ? invocation.member().name().orElse(null) : target.owner();
+        return Watches.storedOptions(
+                invocation.home().file(HomeFile.STORE), request, new Reference(owner, target.name(), target.tag()));
+    }
+
+    /** The agent hashes the changed files, so it is asked only if it has a record of the path, or private files to compare them with. */
     private Optional<PushPreview> askAgent() throws IOException, AgentException, InterruptedException {
         if (request.has(Flag.IF_CURRENT))
             return preview(invocation.agent().start(new LimitOptions()).trees());
@@ -70,7 +82,9 @@ record PushDryRun(Invocation invocation, PushRequest request) {
             throws IOException, AgentException, InterruptedException {
         try {
             boolean hasRecord = !trees.foldersAt(request.path()).isEmpty()
-                    || !trees.privateArtifactsAt(request.path()).isEmpty();
+                    || !trees.privateArtifactsAt(request.path()).isEmpty()
+                    || StoredTrees.list(invocation.home().file(HomeFile.STORE)).stream()
+                            .anyMatch(copy -> copy.scope().isPrivate());
             return hasRecord ? preview(trees) : Optional.empty();
         } catch (AgentException e) {
             if (e.is(ErrorCode.PRIVATE_FILES) || e.is(ErrorCode.EMPTY_PUSH)) throw e;

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
@@ -8,9 +9,11 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.offer.StoredShares;
 import dev.fileswarm.agent.sharing.tree.share.NamedTrees;
+import dev.fileswarm.agent.sharing.tree.share.RemainingCopies;
 import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
@@ -63,7 +66,15 @@ public final class WithdrawCommand extends Command {
                 files.stream().filter(word -> !ofUnfinished.contains(word)).toList();
         List<String> watched = new ArrayList<>(Watches.storedPaths(home().file(HomeFile.STORE)));
         List<Share> withdrawn = new ArrayList<>();
-        if (!others.isEmpty()) withdrawn.addAll(withdrawShared(others));
+        try {
+            if (!others.isEmpty()) withdrawn.addAll(withdrawShared(others));
+        } catch (AgentException e) {
+            List<Advice> containing =
+                    e.is(ErrorCode.OFFER_NOT_FOUND) && others.size() == 1 ? stillServed(List.of()) : List.of();
+            throw containing.isEmpty()
+                    ? e
+                    : e.reworded("a part of an artifact cannot be withdrawn by itself", containing.getFirst());
+        }
         for (String word : ofUnfinished) withdrawn.addAll(withdrawOrCancel(word, namedBy(word, unfinished)));
         for (Share share : withdrawn) {
             output().line(output().wording(
@@ -72,12 +83,21 @@ public final class WithdrawCommand extends Command {
         watched.removeAll(Watches.storedPaths(home().file(HomeFile.STORE)));
         for (String path : watched)
             output().note(path + " is no longer watched; other machines keep and serve their copies");
+        stillServed(withdrawn).forEach(output()::warn);
         if (!reachesTracker(agent().start()))
             output().note(
                             "the tracker is not answering, and will be told later; until then it may list what you withdrew");
         output().result(Map.of(
                 "withdrawn", withdrawn.stream().map(RecordFields::of).toList()));
         return ExitStatus.OK;
+    }
+
+    private List<Advice> stillServed(List<Share> withdrawn) throws IOException {
+        List<String> words = files.stream()
+                .map(this::meant)
+                .map(word -> withdrawn.isEmpty() && !word.startsWith("/") ? meant("./" + word) : word)
+                .toList();
+        return RemainingCopies.describe(home().file(HomeFile.STORE), words, withdrawn);
     }
 
     /** Makes a request, because the agent withdraws in the background and may not have noticed an outage yet. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The rules that leave entries of one folder out of a tree. Immutable. */
 final class Exclusions {
@@ -34,10 +35,14 @@ final class Exclusions {
     private final List<Rule> rules;
 
     /** @param depth the number of names between the root and the folder that the patterns are relative to */
-    private record Rule(GlobList patterns, int depth, LeftOutReason reason) {}
+    record Rule(GlobList patterns, int depth, LeftOutReason reason, String text) {
+        GlobList.Match match(List<String> names, boolean isFolder) {
+            return patterns.match(names.subList(depth, names.size()), isFolder);
+        }
+    }
 
     Exclusions(ScanOptions options) {
-        this(options, List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED)));
+        this(options, List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED, "")));
     }
 
     private Exclusions(ScanOptions options, List<Rule> rules) {
@@ -49,9 +54,50 @@ final class Exclusions {
     Exclusions inside(Path folder, int depth) throws ScanException {
         Path file = folder.resolve(ScanOptions.IGNORE_FILE);
         if (!Files.isRegularFile(file)) return this;
+        try {
+            return withIgnoreFile(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), depth);
+        } catch (IllegalArgumentException e) {
+            throw ScanException.invalidIgnoreFile(file, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw ScanException.readFailed(file, e);
+        }
+    }
+
+    Exclusions withIgnoreFile(String text, int depth) {
         List<Rule> extended = new ArrayList<>(rules);
-        extended.add(1, new Rule(read(file), depth, LeftOutReason.IGNORED));
+        extended.add(1, new Rule(GlobList.ofIgnoreFile(text), depth, LeftOutReason.IGNORED, text));
         return new Exclusions(options, extended);
+    }
+
+    /** The text of the ignore file that the folder at this depth has. */
+    Optional<String> ignoreFileAt(int depth) {
+        return rules.stream()
+                .skip(1)
+                .filter(rule -> rule.depth() == depth)
+                .map(Rule::text)
+                .findFirst();
+    }
+
+    /** The user's rule that leaves out a path, without regard to the folders above it. */
+    Optional<Rule> ruleFor(List<String> names, boolean isFolder) {
+        for (Rule rule : rules) {
+            GlobList.Match match = rule.match(names, isFolder);
+            if (match != GlobList.Match.NONE) return Optional.of(rule).filter(_ -> match == GlobList.Match.MATCHED);
+        }
+        return Optional.empty();
+    }
+
+    /** Whether other rules might apply in this folder if it were renamed or moved. */
+    boolean dependOnPlace(List<String> names) {
+        return rules.stream()
+                .anyMatch(rule -> rule.depth() > 0 || names.stream().anyMatch(rule.patterns()::leadsThrough));
+    }
+
+    /** Whether a rule of the root leaves out this name in any folder. */
+    boolean leaveOutAnywhere(String name, boolean isFolder) {
+        return Stream.of(List.of(name), List.of("", name))
+                .allMatch(names -> rules.stream()
+                        .anyMatch(rule -> rule.depth() == 0 && rule.match(names, isFolder) == GlobList.Match.MATCHED));
     }
 
     /** @param names the entry's path below the root */
@@ -60,7 +106,7 @@ final class Exclusions {
         if (options.ownFiles().test(location) || names.getLast().equals(Folders.VOLUME_HOME))
             return Optional.of(LeftOutReason.OWN_FILE);
         for (Rule rule : rules) {
-            GlobList.Match match = rule.patterns().match(names.subList(rule.depth(), names.size()), isFolder);
+            GlobList.Match match = rule.match(names, isFolder);
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());
             if (match == GlobList.Match.NEGATED) return Optional.empty();
         }
@@ -90,15 +136,5 @@ final class Exclusions {
 
     private static boolean isDeleted(String name) {
         return name.startsWith(".") && DELETED.matcher(name).matches();
-    }
-
-    private static GlobList read(Path file) throws ScanException {
-        try {
-            return GlobList.ofIgnoreFile(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException e) {
-            throw ScanException.invalidIgnoreFile(file, String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            throw ScanException.readFailed(file, e);
-        }
     }
 }

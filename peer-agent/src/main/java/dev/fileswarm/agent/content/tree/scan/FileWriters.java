@@ -11,13 +11,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the files that other processes have open for writing. Sees only the processes that Linux lets this account inspect. */
-final class FileWriters {
+/** Finds the files that processes have open or mapped for writing. Sees only those that Linux lets this account inspect. Not thread-safe. */
+public final class FileWriters {
     /** The links in {@code /proc/PID/fd}, by file name. A container has other paths, and following every link could hang on a dead mount. */
     private final Map<Path, List<Path>> descriptors = new HashMap<>();
 
-    FileWriters() {
+    private boolean hasDescriptors;
+    private @Nullable MappedFiles mappings;
+
+    private void readDescriptors() {
+        hasDescriptors = true;
         String self = Long.toString(ProcessHandle.current().pid());
         for (Path process : list(Path.of("/proc"))) {
             String id = process.getFileName().toString();
@@ -44,7 +49,18 @@ final class FileWriters {
         }
     }
 
-    boolean isOpen(Path file) {
+    public boolean isMapped(Path file) {
+        try {
+            if (mappings == null) mappings = MappedFiles.read();
+            return mappings.contains(file);
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    /** Whether another process has it open. */
+    public boolean isOpen(Path file) {
+        if (!hasDescriptors) readDescriptors();
         return descriptors.getOrDefault(file.getFileName(), List.of()).stream()
                 .anyMatch(descriptor -> writes(descriptor, file));
     }

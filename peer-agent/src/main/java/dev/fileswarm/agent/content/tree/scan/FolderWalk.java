@@ -38,6 +38,12 @@ final class FolderWalk {
         /** An entry that is not part of the tree. It is not entered. */
         void leftOut(String path, LeftOutReason reason);
 
+        /** A folder is about to be listed under these rules. */
+        default void entered(List<String> names, Path location, Exclusions rules) {}
+
+        /** An entry that one of the user's rules leaves out. */
+        default void excluded(String path, Path location, boolean isFolder, Exclusions rules) {}
+
         /** Whether to walk the folder that was just passed to {@link #entry}. */
         default boolean enters(String path) {
             return true;
@@ -68,6 +74,7 @@ final class FolderWalk {
         if (ancestors.stream().anyMatch(status::isSameFile)) throw ScanException.linkLoop(folder);
         ancestors.add(status);
         Exclusions exclusions = outer.inside(folder, names.size());
+        visitor.entered(names, folder, exclusions);
         try (SortedNames children = new SortedNames(SortedNames.RUN_NAMES)) {
             list(folder, exclusions, children);
             for (String name = children.next(); name != null; name = children.next()) {
@@ -137,6 +144,8 @@ final class FolderWalk {
         }
         if (reason.isEmpty()) return Optional.of(status);
         visitor.leftOut(path, reason.get());
+        if (reason.get() == LeftOutReason.EXCLUDED || reason.get() == LeftOutReason.IGNORED)
+            visitor.excluded(path, location, status.kind() == FileStatus.Kind.FOLDER, exclusions);
         return Optional.empty();
     }
 

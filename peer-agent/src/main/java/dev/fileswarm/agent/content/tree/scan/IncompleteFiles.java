@@ -7,10 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the signs that files are still being written, or were copied in part. A heuristic. Each pass over files needs a new instance. */
 public final class IncompleteFiles {
+    public static final String MAPPED = "a program has it mapped for writing";
+
     private static final Set<String> DOWNLOAD_SUFFIXES =
             Set.of("!qB", "aria2", "crdownload", "filepart", "incomplete", "part", "partial");
 
@@ -27,7 +28,7 @@ public final class IncompleteFiles {
 
     private PathSample files = PathSample.NONE;
     private int smallFiles;
-    private @Nullable FileWriters writers;
+    private final FileWriters writers = new FileWriters();
 
     /** Says why a single file looks unfinished. */
     public Optional<String> reasonFor(Path file) {
@@ -35,7 +36,8 @@ public final class IncompleteFiles {
         if (DOWNLOAD_SUFFIXES.contains(suffixOf(name))
                 || COMPANION_SUFFIXES.stream().anyMatch(suffix -> new File(file + suffix).exists()))
             return Optional.of("it looks like an unfinished download");
-        if (hasWriter(file) && !isOpenDocument(file)) return Optional.of("a program has it open for writing");
+        if (writers.isOpen(file) && !isOpenDocument(file)) return Optional.of("a program has it open for writing");
+        if (isMapped(file)) return Optional.of(MAPPED);
         return hasKnownFormat(name) && isTruncated(file, suffixOf(name))
                 ? Optional.of("it looks truncated")
                 : Optional.empty();
@@ -52,7 +54,8 @@ public final class IncompleteFiles {
         if (DOWNLOAD_SUFFIXES.contains(suffix)) files = files.plus(path);
         if (!hasKnownFormat(path)) return;
         if (sizeBytes < SMALL_FILE_BYTES && smallFiles++ >= MAX_PROBED_SMALL_FILES) return;
-        if (isTruncated(location, suffix) || (!suffix.equals("bin") && hasWriter(location))) files = files.plus(path);
+        if (isTruncated(location, suffix) || (!suffix.equals("bin") && writers.isOpen(location)))
+            files = files.plus(path);
     }
 
     /** LibreOffice keeps a document open for writing until its window is closed. */
@@ -60,9 +63,8 @@ public final class IncompleteFiles {
         return Files.exists(file.resolveSibling(".~lock." + file.getFileName() + "#"));
     }
 
-    private boolean hasWriter(Path file) {
-        if (writers == null) writers = new FileWriters();
-        return writers.isOpen(file);
+    public boolean isMapped(Path file) {
+        return writers.isMapped(file);
     }
 
     private static String suffixOf(String path) {

@@ -37,6 +37,7 @@ final class Listing implements FolderWalk.Visitor {
     private final FileIdentityTable identities;
     private final TimestampGuard timestamps = new TimestampGuard();
     private final Map<LeftOutReason, PathSample> leftOut = new EnumMap<>(LeftOutReason.class);
+    private final LeftOut.Builder byRules = new LeftOut.Builder();
     private final LikelySecrets secrets;
     private final IncompleteFiles incomplete = new IncompleteFiles();
     private final MissingShards shards = new MissingShards();
@@ -174,6 +175,20 @@ final class Listing implements FolderWalk.Visitor {
     public void leftOut(String path, LeftOutReason reason) {
         lateChanges.noteListed(path);
         leftOut.put(reason, leftOut.getOrDefault(reason, PathSample.NONE).plus(path));
+    }
+
+    @Override
+    public void entered(List<String> names, Path location, Exclusions rules) {
+        byRules.entered(names, location, rules);
+    }
+
+    @Override
+    public void excluded(String path, Path location, boolean isFolder, Exclusions rules) {
+        if (!rules.leaveOutAnywhere(TreePaths.name(path), isFolder)) byRules.excluded(path, location);
+    }
+
+    LeftOut leftOutByRules() {
+        return byRules.build();
     }
 
     private void addFile(String path, Path location, FileStatus status) throws IOException {

@@ -38,14 +38,19 @@ final class MappedFiles {
 
     private MappedFiles() {}
 
-    /** Returns the numbers of the mapped files. */
-    static BitSet among(TreeIndex draft, Source source, FileIdentityTable identities) throws IOException {
+    static MappedFiles read() throws IOException {
         MappedFiles all = new MappedFiles();
         if (Libc.IS_LINUX && Files.isReadable(PROCESSES)) {
             try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
-                processes.forEach(all::read);
+                processes.forEach(all::addProcess);
             }
         }
+        return all;
+    }
+
+    /** Returns the numbers of the mapped files. */
+    static BitSet among(TreeIndex draft, Source source, FileIdentityTable identities) throws IOException {
+        MappedFiles all = read();
         BitSet candidates = new BitSet();
         for (int number = 0; number < draft.fileCount(); number++) {
             if (identities
@@ -60,7 +65,7 @@ final class MappedFiles {
         return mapped;
     }
 
-    private void read(Path process) {
+    private void addProcess(Path process) {
         try (Stream<String> lines = Files.lines(process.resolve("maps"), StandardCharsets.ISO_8859_1)) {
             lines.filter(line -> line.contains("s "))
                     .map(LINE::matcher)
@@ -81,9 +86,10 @@ final class MappedFiles {
     }
 
     /** On Btrfs and overlayfs, a mapping can show another device than {@code stat}, so an equal name also counts. */
-    private boolean contains(Path file) throws ScanException {
+    boolean contains(Path file) throws ScanException {
         try {
             FileStatus status = FileStatus.of(file);
+            if (!byInode.containsKey(status.identity().inode())) return false;
             String name = file.toRealPath().getFileName().toString();
             return byInode.getOrDefault(status.identity().inode(), Set.of()).stream()
                     .anyMatch(mapping -> mapping.device() == status.device()

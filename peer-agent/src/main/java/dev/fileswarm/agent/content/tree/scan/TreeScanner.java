@@ -143,6 +143,7 @@ public final class TreeScanner {
                     new LikelySecrets(previous == null ? Set.of() : previous.keylessFiles(), options.screen());
             Listing listing = Listing.write(source, options, draftFile, identities, secrets);
             Files.write(into.keyless(), listing.keyless().toByteArray());
+            listing.leftOutByRules().write(into);
             try (TreeIndex draft = TreeIndex.open(draftFile)) {
                 ScanSummary summary = listing.review(draft);
                 Thread.sleep(listing.timestamps().delay(Instant.now()));
@@ -201,6 +202,7 @@ public final class TreeScanner {
         Files.deleteIfExists(into.blockHashes());
         Files.deleteIfExists(into.identities());
         Files.deleteIfExists(into.keyless());
+        Files.deleteIfExists(into.leftOut());
         Files.deleteIfExists(into.mapped());
         Files.deleteIfExists(into.cuts());
     }

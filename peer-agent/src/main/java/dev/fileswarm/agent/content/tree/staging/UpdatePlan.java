@@ -18,7 +18,9 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.compare.DiskEntry;
 import dev.fileswarm.agent.content.tree.compare.FolderComparer;
+import dev.fileswarm.agent.content.tree.scan.FileWriters;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlanner.Step;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,6 +44,8 @@ public final class UpdatePlan {
     /** The stamp of a path that does not exist, or that lies below something other than a folder. */
     private static final long ABSENT = 0;
 
+    private static final String SQLITE_LOG_SUFFIX = "-wal";
+
     /** Hears of each path in index order. */
     interface Visitor {
         void visit(EntryPair pair, Step step, Path path) throws IOException;
@@ -56,6 +60,7 @@ public final class UpdatePlan {
     // By the position of the pair.
     private final List<Step> steps = new ArrayList<>();
     private final long[] stamps;
+    private final BitSet replaced = new BitSet();
 
     private final KeptFiles kept;
     private final BitSet edited = new BitSet();
@@ -108,6 +113,7 @@ public final class UpdatePlan {
             if (step == Step.LEAVE && pair.isOnlyFolder())
                 deletedFolders.put(pair.any().path(), steps.size());
             if (step == Step.WRITE) restoreFoldersAbove(pair.any().path(), deletedFolders);
+            replaced.set(steps.size(), found.isFile() && (step == Step.WRITE || step == Step.REMOVE));
             steps.add(step);
             describe(pair, step, !found.exists());
             if (pair.next() instanceof TreeEntry.File file) {
@@ -184,6 +190,28 @@ public final class UpdatePlan {
     /** The paths at which the update would lose the user's data. A plan that has any must not be applied. */
     public PathList conflicts() {
         return conflicts.build();
+    }
+
+    /** The files to replace or remove that a program is writing now. It would lose its writes, or damage the new file. */
+    public PathList filesInUse() throws IOException {
+        PathList.Builder inUse = new PathList.Builder();
+        if (replaced.isEmpty()) return inUse.build();
+        FileWriters writers = new FileWriters();
+        int position = 0;
+        for (EntryPair pair : pairs()) {
+            if (!replaced.get(position++)) continue;
+            Path path = locate(pair);
+            if (writers.isOpen(path) || writers.isMapped(path) || hasOwnLog(pair, path))
+                inUse.add(pair.any().path());
+        }
+        return inUse.build();
+    }
+
+    /** SQLite would apply the write-ahead log of another account's program, or of one that has crashed, to the new file. */
+    private boolean hasOwnLog(EntryPair pair, Path path) {
+        String log = pair.any().path() + SQLITE_LOG_SUFFIX;
+        return new File(path + SQLITE_LOG_SUFFIX).length() > 0
+                && (former == null || former.index().find(log).isEmpty());
     }
 
     /** What the update does to the target. */

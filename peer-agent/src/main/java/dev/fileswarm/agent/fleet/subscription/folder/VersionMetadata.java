@@ -4,10 +4,12 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.artifact.Proofs;
 import dev.fileswarm.agent.sharing.artifact.VersionProof;
 import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
+import dev.fileswarm.agent.sharing.tree.work.SubscribedFolders;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -35,6 +37,23 @@ public record VersionMetadata(Path path) {
 
     public static VersionMetadata of(Path folder, long number) {
         return new VersionMetadata(parentIn(folder).resolve("v" + number));
+    }
+
+    /** Implements {@link SubscribedFolders}. It verifies nothing, since the result only causes warnings. */
+    public static Optional<SubscribedFolders.Found> describe(Path folder) {
+        try {
+            FolderRecord state = SubscribedFolder.read(folder).orElse(null);
+            if (state == null) return Optional.empty();
+            boolean isPrivate = false;
+            for (FolderRecord.Version version : state.versions())
+                isPrivate |= of(folder, version.number())
+                        .readRecord()
+                        .filter(proof -> proof.described().scope().isPrivate())
+                        .isPresent();
+            return Optional.of(new SubscribedFolders.Found(state.artifact(), isPrivate));
+        } catch (AgentException | IOException e) {
+            return Optional.empty();
+        }
     }
 
     private static Path parentIn(Path folder) {

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
+import dev.fileswarm.agent.sharing.tree.work.PrivateStreams;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,12 +26,15 @@ public final class StreamDownloads {
     private final StreamReaders readers;
     private final TreeIndexes indexes;
     private final LostVersions lostVersions;
+    private final PrivateStreams privateStreams;
     private final AtomicInteger running = new AtomicInteger();
 
-    public StreamDownloads(StreamReaders readers, TreeIndexes indexes, LostVersions lostVersions) {
+    public StreamDownloads(
+            StreamReaders readers, TreeIndexes indexes, LostVersions lostVersions, PrivateStreams privateStreams) {
         this.readers = readers;
         this.indexes = indexes;
         this.lostVersions = lostVersions;
+        this.privateStreams = privateStreams;
     }
 
     public int countRunning() {
@@ -65,6 +69,8 @@ public final class StreamDownloads {
             TreeIndex index = requested.viewOf(lease.index());
             TreeDownload download = requested.within(index);
             download.requireAcceptable(index);
+            if (request.tree().scope().isPrivate())
+                privateStreams.add(request.tree().artifact(), download.filter().filesOf(index));
             FileProgress files = new FileProgress(index, download.filter());
             List<ByteSpan> spans = download.filter().spansOf(index);
             TarOutput tar = lease.index().isSingleFile()

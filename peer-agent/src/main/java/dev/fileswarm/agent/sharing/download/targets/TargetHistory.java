@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Placement;
@@ -100,7 +101,8 @@ final class TargetHistory implements Closeable {
     }
 
     /** Fails if the plan would lose the user's data, and names the files. */
-    void requireNoConflict(UpdatePlan plan) throws AgentException {
+    void requireNoConflict(UpdatePlan plan) throws AgentException, IOException {
+        if (!request.destination().force()) checkWriters(plan, _ -> {});
         if (plan.conflicts().count() == 0) return;
         String problem = "the update would overwrite or remove files in " + request.target();
         if (checkout != null && hasDiverged)
@@ -112,6 +114,21 @@ final class TargetHistory implements Closeable {
                 request.target(),
                 problem + ": " + plan.conflicts().names(),
                 "move those files away and update again, or add --force to discard all your changes"));
+    }
+
+    /** Fails if a program is writing a file that the plan replaces. With {@code --force}, only warns. */
+    void checkWriters(UpdatePlan plan, AgentListener listener) throws AgentException, IOException {
+        PathList inUse = plan.filesInUse();
+        if (inUse.count() == 0) return;
+        String files = "files in " + request.target()
+                + " that a program has open for writing, or that have a \"-wal\" file: " + inUse.names();
+        if (!request.destination().force())
+            throw DiskProblems.of(new StoreException(
+                    StoreException.Kind.EXISTS,
+                    request.target(),
+                    "the update would overwrite or remove " + files,
+                    Advice.toRepeat("close them in that program, and repeat the command")));
+        listener.on(new AgentEvent.Warning("--force replaces " + files + "; that program may damage them"));
     }
 
     /** Whether the base is what was asked for. */

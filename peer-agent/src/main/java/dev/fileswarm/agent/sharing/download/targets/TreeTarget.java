@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
+import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.service.download.FetchHandle;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -327,6 +328,8 @@ final class TreeTarget implements JobTarget {
         long bytes = part.receivedBytes();
         listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
         try (KeyedLock.Held _ = update.history().lock()) {
+            UpdatePlan plan = update.plan();
+            if (plan != null) update.history().checkWriters(plan, listener);
             update.history().beginUpdate(arrival.indexFile());
             part.finish(request.destination().force(), verified);
             // The tree is in place, so it gets its record even if the download is cancelled now. Pruning depends on it.

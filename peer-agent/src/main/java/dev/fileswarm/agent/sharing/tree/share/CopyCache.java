@@ -88,7 +88,7 @@ final class CopyCache {
     }
 
     /** Stores the missing pieces that the budget allows and whose files are unchanged. */
-    CacheCoverage fill(OpenCopy copy) throws IOException, InterruptedException {
+    CacheCoverage fill(OpenCopy copy, PublishedBytes earlier) throws IOException, InterruptedException {
         if (budget.isZero()) {
             clear();
             return CacheCoverage.NONE;
@@ -99,7 +99,7 @@ final class CopyCache {
                 Map<String, Piece> pieces = makeRoom(plan);
                 List<Piece> missing =
                         pieces.values().stream().filter(piece -> !has(piece)).toList();
-                storeAll(copy, missing);
+                storeAll(copy, missing, earlier);
                 for (Piece piece : missing) {
                     if (!has(piece)) pieces.remove(piece.key());
                 }
@@ -133,17 +133,18 @@ final class CopyCache {
         return allowed;
     }
 
-    private void storeAll(OpenCopy copy, List<Piece> pieces) throws IOException, InterruptedException {
+    private void storeAll(OpenCopy copy, List<Piece> pieces, PublishedBytes earlier)
+            throws IOException, InterruptedException {
         if (pieces.isEmpty()) return;
 
         ParallelTasks.run("fill cache", pieces.iterator(), () -> {
             ByteBuffer buffer = ByteBuffer.allocate(CachePlan.MAX_PIECE_BYTES);
-            return piece -> store(copy, piece, buffer.slice(0, piece.sizeBytes()));
+            return piece -> store(copy, piece, buffer.slice(0, piece.sizeBytes()), earlier);
         });
     }
 
-    private void store(OpenCopy copy, Piece piece, ByteBuffer blocks) throws IOException {
-        if (isClosed || isRetired || !copy.readForCache(blocks, piece.offset())) return;
+    private void store(OpenCopy copy, Piece piece, ByteBuffer blocks, PublishedBytes earlier) throws IOException {
+        if (isClosed || isRetired || !copy.readForCache(blocks, piece.offset(), earlier)) return;
 
         synchronized (this) {
             if (isClosed || isRetired) return;

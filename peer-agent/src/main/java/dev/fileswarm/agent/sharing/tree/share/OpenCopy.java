@@ -164,7 +164,7 @@ final class OpenCopy implements Closeable {
      * Reads whole blocks for the cache, and returns whether they are the tree's. Unlike {@link #read}, this checks each file only
      * before reading it, which saves a system call. The cache notices a simultaneous write when it verifies the block.
      */
-    boolean readForCache(ByteBuffer blocks, long bodyOffset) throws IOException {
+    boolean readForCache(ByteBuffer blocks, long bodyOffset, PublishedBytes earlier) throws IOException {
         try {
             BodyRange.read(index, bodyOffset, blocks.slice(), (file, fileOffset, part) -> {
                 Path path = findUnchanged(file).orElseThrow(() -> new FileSystemException(file.path()));
@@ -172,7 +172,11 @@ final class OpenCopy implements Closeable {
             });
             return true;
         } catch (EOFException | FileSystemException e) {
-            read(blocks.slice(), bodyOffset); // a file that was touched or appended to still has the bytes
+            // A file that was touched or appended to still has the bytes. An earlier version may have those of any
+            // other.
+            BodyRange.read(index, bodyOffset, blocks.slice(), (file, fileOffset, part) -> {
+                if (!readUnchanged(file, fileOffset, part.slice())) earlier.read(file, fileOffset, part);
+            });
             return wrongBlocks(blocks, bodyOffset).isEmpty();
         }
     }

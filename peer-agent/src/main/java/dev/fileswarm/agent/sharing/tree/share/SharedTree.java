@@ -330,11 +330,11 @@ final class SharedTree implements ContentSource {
     }
 
     /** Completes the cache of a copy that was pushed in place. A failure costs only the cache. */
-    CacheCoverage fillCache() {
+    CacheCoverage fillCache(PublishedBytes earlier) {
         if (!isPushedInPlace() || isRetired()) return CacheCoverage.NONE;
 
         try (CopyHandle.Lease lease = handle.lease()) {
-            return cache.fill(lease.copy());
+            return cache.fill(lease.copy(), earlier);
         } catch (IOException | UncheckedIOException e) {
             log.info("cannot fill the cache of {}: {}", copy.reference(), e.toString());
         } catch (InterruptedException e) {
@@ -360,7 +360,7 @@ final class SharedTree implements ContentSource {
             if (!Files.exists(root)) return; // CopyChecks reports that, and no single file
             isCheckWanted = false;
             checks.begin();
-            fillCache();
+            fillCache(PublishedBytes.NONE);
             check();
             wasImpaired = changedFile != null;
             checks.end(wasImpaired ? WorkBudget.Kind.WAITING : WorkBudget.Kind.COPIES, CopyChecks.INTERVAL.toNanos());

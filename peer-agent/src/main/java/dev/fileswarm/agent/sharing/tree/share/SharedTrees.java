@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.tree.share;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.base.time.WorkBudget;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
@@ -151,7 +152,8 @@ public final class SharedTrees implements AutoCloseable {
     }
 
     private CacheCoverage fillCache(SharedTree added) {
-        CacheCoverage coverage = added.fillCache();
+        CacheCoverage coverage = added.fillCache(
+                new PublishedBytes(RetiredCopies.of(added, served).newestFirst()));
         if (added.isRetired()) return coverage;
         RetiredCopies retired = RetiredCopies.of(added, served);
         retired.trimCaches();
@@ -237,7 +239,8 @@ public final class SharedTrees implements AutoCloseable {
                         tree.copy().artifact(),
                         tree.copy().version(),
                         Path.of(tree.copy().path()),
-                        tree.folder().metadata()))
+                        tree.folder().metadata(),
+                        PathFilter.of(tree.copy().include(), tree.copy().exclude())))
                 .toList();
     }
 

@@ -2,10 +2,8 @@ package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.TreeEntry;
-import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,41 +32,18 @@ public final class StandIns {
     public Optional<Path> restore(TreeEntry.File published, Path original) throws IOException {
         if (published.sizeBytes() > leftBytes) return Optional.empty();
         Path file = Files.createDirectories(folder.standIns()).resolve(nameOf(published));
-        for (SharedTree tree : trees.all().reversed()) {
-            if (!tree.copy().path().equals(source.toString()) || !extract(tree, published, file)) continue;
-            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(original);
-            if (published.isExecutable()) mode.add(PosixFilePermission.OWNER_EXECUTE);
-            else mode.remove(PosixFilePermission.OWNER_EXECUTE);
-            Files.setPosixFilePermissions(file, mode);
-            leftBytes -= published.sizeBytes();
-            return Optional.of(file);
-        }
-        return Optional.empty();
+        if (!PublishedBytes.at(source, trees).extract(published, file)) return Optional.empty();
+        SteadyFile.sync(file);
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(original);
+        if (published.isExecutable()) mode.add(PosixFilePermission.OWNER_EXECUTE);
+        else mode.remove(PosixFilePermission.OWNER_EXECUTE);
+        Files.setPosixFilePermissions(file, mode);
+        leftBytes -= published.sizeBytes();
+        return Optional.of(file);
     }
 
     static String nameOf(TreeEntry.File file) {
         return Digest.of(Digest.newSha256().digest(file.path().getBytes(StandardCharsets.UTF_8)))
                 .toString();
-    }
-
-    private static boolean extract(SharedTree tree, TreeEntry.File wanted, Path target) throws IOException {
-        try (CopyHandle.Lease lease = tree.open();
-                SteadyFile out = SteadyFile.openOrCreate(target)) {
-            if (!(lease.copy().index().find(wanted.path()).orElse(null) instanceof TreeEntry.File file)
-                    || !file.content().equals(wanted.content())) return false;
-            ByteBuffer buffer = ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES);
-            for (long at = file.bodyOffset(); at < file.bodyEnd(); ) {
-                long start = at - at % ChunkLayout.BLOCK_BYTES;
-                long end =
-                        Math.min(start + ChunkLayout.BLOCK_BYTES, tree.content().sizeBytes());
-                if (!tree.readVerified(lease.copy(), buffer.slice(0, (int) (end - start)), start)) return false;
-                out.write(
-                        buffer.slice((int) (at - start), (int) (Math.min(end, file.bodyEnd()) - at)),
-                        at - file.bodyOffset());
-                at = end;
-            }
-            out.force(/* metadataToo= */ true);
-            return true;
-        }
     }
 }

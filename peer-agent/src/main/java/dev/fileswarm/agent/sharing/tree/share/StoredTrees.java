@@ -82,13 +82,13 @@ public final class StoredTrees {
         return snapshots;
     }
 
-    private static List<CopyFolder> recorded(Path storeFolder) throws IOException {
+    static List<CopyFolder> recorded(Path storeFolder) throws IOException {
         return CopyFolder.list(storeFolder).stream()
                 .filter(CopyFolder::hasRecord)
                 .toList();
     }
 
-    private static Stream<TreeCopy> load(CopyFolder folder) {
+    static Stream<TreeCopy> load(CopyFolder folder) {
         try {
             return Stream.of(folder.load());
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.tree.scan.ListedEntry;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PublishedVersion;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
@@ -29,6 +30,7 @@ import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.agent.sharing.tree.work.PrivateFolders;
 import dev.fileswarm.agent.sharing.tree.work.PushReview;
 import dev.fileswarm.agent.sharing.tree.work.ScannedFolder;
+import dev.fileswarm.agent.sharing.tree.work.SubscribedFolders;
 import dev.fileswarm.agent.sharing.tree.work.TagComparison;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
@@ -51,19 +53,26 @@ public final class TreePublisher {
     private final ShrinkGuard shrinkGuard;
     private final PatchBases patchBases;
     private final PushQuotas quotas;
+    private final SubscribedFolders subscribed;
 
     public TreePublisher(
-            SharedTrees trees, Artifacts artifacts, ShrinkGuard shrinkGuard, PatchBases patchBases, PushQuotas quotas) {
+            SharedTrees trees,
+            Artifacts artifacts,
+            ShrinkGuard shrinkGuard,
+            PatchBases patchBases,
+            PushQuotas quotas,
+            SubscribedFolders subscribed) {
         this.trees = trees;
         this.artifacts = artifacts;
         this.shrinkGuard = shrinkGuard;
         this.patchBases = patchBases;
         this.quotas = quotas;
+        this.subscribed = subscribed;
     }
 
     /** Finds the private artifacts that a path has files of. */
     public PrivateFolders privateFolders() {
-        return new PrivateFolders(trees.workingCopies(), trees::privateCopies, artifacts.grants()::isKnown);
+        return new PrivateFolders(trees.workingCopies(), trees::privateCopies, artifacts.grants()::isKnown, subscribed);
     }
 
     public PushReport push(PushRequest request, PushSupervisor supervisor, AgentListener listener)
@@ -87,6 +96,8 @@ public final class TreePublisher {
                     }
                     push.flush(published);
                     push.cache(scan);
+                    if (!request.readers().isEmpty() && !push.salt().equals(Optional.of(FUTURE_SALT)))
+                        addReaders(request, published.version());
                     push.advise(published);
                     return push.report(scan, published, review.warnings());
                 });
@@ -153,19 +164,44 @@ public final class TreePublisher {
         }
     }
 
-    /** Sets the readers after the checks, so that a refused push keeps them, and before the version, so that it is never public. */
+    /**
+     * Takes access away after the checks and before the version, so that only the request's readers ever get it. New readers of a private
+     * artifact are added later, since they can read its former versions too.
+     */
     private PublishedVersion publishTo(
-            List<String> readers, PushTarget target, Push push, ScanResult scan, PushReview history)
+            List<String> readers, PushTarget target, Push push, ScanResult scan, PushReview review)
             throws AgentException, IOException {
-        artifacts.readers().replace(artifactOf(target), readers);
+        String artifact = artifactOf(target);
+        Optional<List<String>> former = artifacts.readers().findNames(artifact);
+        List<String> dropped = former.orElse(List.of()).stream()
+                .filter(name -> readers.stream().noneMatch(name::equalsIgnoreCase))
+                .toList();
+        if (former.isEmpty()) artifacts.readers().replace(artifact, readers);
+        for (String name : dropped) artifacts.readers().remove(artifact, name);
         try {
             Optional<String> salt = artifacts.readers().saltForPush(target.reference());
             if (salt.isEmpty())
                 throw ErrorCode.READERS_NOT_FOUND.exception(
                         "the tracker has lost them again", Advice.toRepeat("repeat the command"));
-            return push.publish(scan, history, artifacts.moves(), salt);
+            return push.publish(scan, review, artifacts.moves(), salt);
         } catch (AgentException e) {
-            throw Readers.afterChange(e);
+            if (former.isEmpty()) throw Readers.afterChange(e);
+            throw dropped.isEmpty()
+                    ? e
+                    : e.reworded(
+                            String.join(", ", dropped) + " can no longer read it, but the next step failed: "
+                                    + e.getMessage(),
+                            e.advice());
+        }
+    }
+
+    private void addReaders(PushRequest request, ArtifactVersion published) throws AgentException {
+        try {
+            artifacts.readers().replace(artifactOf(request.target()), request.readers());
+        } catch (AgentException e) {
+            throw e.reworded(
+                    published.reference() + " is published, but its new readers are not set: " + e.getMessage(),
+                    e.advice());
         }
     }
 

@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.sharing.tree.watch;
 
+import dev.fileswarm.agent.content.store.MountTable;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.FolderFingerprint;
+import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanScreen;
@@ -37,6 +39,7 @@ final class ChangeScreen implements ScanScreen {
     private final Readiness readiness;
     private final StandIns standIns;
     private final Set<String> accepted;
+    private final MountTable mountTable = MountTable.read();
 
     final FolderFingerprint fingerprint = new FolderFingerprint();
     final List<String> mounts;
@@ -53,7 +56,6 @@ final class ChangeScreen implements ScanScreen {
     private TreeEntry.@Nullable File upcoming;
     private boolean isPublished;
     private boolean isStalled;
-    private long lastDevice = -1;
 
     ChangeScreen(Path root, @Nullable BaseFiles base, Readiness readiness, StandIns standIns, Set<String> accepted) {
         this.root = root;
@@ -65,17 +67,24 @@ final class ChangeScreen implements ScanScreen {
         this.readiness = readiness;
         this.standIns = standIns;
         this.accepted = accepted;
-        this.mounts = Mounts.above(root);
+        this.mounts = new ArrayList<>(mountTable.above(root));
     }
 
     @Override
     public Choice choose(String path, Path location, FileStatus status) throws IOException {
         TreeEntry.File former = advanceTo(path);
-        if (status.device() != lastDevice && Mounts.isMountPoint(location)) mounts.add(location.toString());
-        lastDevice = status.device();
+        if (mountTable.has(location)) mounts.add(location.toString());
+
         isPublished = former != null && base != null && base.identities().matches(former.number(), status.identity());
         boolean isChanged = status.kind() == FileStatus.Kind.FILE && !isPublished;
-        Optional<String> reason = isChanged ? readiness.reasonFor(path, location, status) : Optional.empty();
+        // Writes through a mapping can leave the identity as it is.
+        boolean isSuspect = isChanged || (isPublished && readiness.wasUnfinished(path));
+        Optional<String> reason = isSuspect ? readiness.reasonFor(path, location, status) : Optional.empty();
+        if (isSuspect && readiness.takesMapped(location)) {
+            fingerprint.addName(path);
+            unfinished.put(path, IncompleteFiles.MAPPED);
+            return Plain.SEARCH;
+        }
         if (reason.isEmpty()) {
             fingerprint.add(path, status);
             return isChanged ? Plain.SEARCH : Plain.TAKE;

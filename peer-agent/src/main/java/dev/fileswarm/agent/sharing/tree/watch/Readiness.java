@@ -44,6 +44,15 @@ final class Readiness {
         this.urgency = urgency;
     }
 
+    boolean wasUnfinished(String path) {
+        return slow.contains(path);
+    }
+
+    /** Whether a push by hand takes a file whose later writes may cause no event. */
+    boolean takesMapped(Path location) {
+        return urgency == Urgency.BY_HAND && incomplete.isMapped(location);
+    }
+
     Urgency urgency() {
         return urgency;
     }

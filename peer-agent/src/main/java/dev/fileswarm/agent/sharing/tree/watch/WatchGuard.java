@@ -2,6 +2,8 @@ package dev.fileswarm.agent.sharing.tree.watch;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.content.store.MountTable;
+import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -18,11 +20,26 @@ record WatchGuard(WatchParts parts, WatchRecord watch) {
         Advice toEnd = Advice.of("it goes on when that is back; to end it: ")
                 .command("withdraw " + ShellWord.of(watch.settings().artifact()));
         for (String mount : watch.last().mounts()) {
-            if (!Mounts.isMountPoint(Path.of(mount)))
+            if (!hasOwnDevice(Path.of(mount)) && !MountTable.read().has(Path.of(mount)))
                 throw ErrorCode.FILE_NOT_FOUND.exception("nothing is mounted at " + mount, toEnd);
         }
+        WatchRecord.Settings settings = watch.settings();
+        if (!settings.destination().equals(settings.path()))
+            throw ErrorCode.NOT_CURRENT.exception(
+                    settings.link() + " now leads to " + settings.destination(),
+                    Advice.of("to push and watch that: ").command(settings.command()));
         if (!isInPlace(watch.settings().folder()))
             throw ErrorCode.FILE_NOT_FOUND.exception("the path is missing, or has become a link", toEnd);
+    }
+
+    /** This also wakes an automounter, and accepts the Btrfs subvolumes that release 0.7.0 has recorded as mounts. */
+    private static boolean hasOwnDevice(Path mount) {
+        try {
+            return FileStatus.of(mount).device()
+                    != FileStatus.of(mount.resolveSibling(".")).device();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static boolean isInPlace(Path folder) {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.tree.watch;
 
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.content.tree.compare.FolderComparer;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -11,19 +12,28 @@ import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A watch as the home stores it.
  *
  * @param made the versions that the watch has pushed by itself, and not yet pruned
+ * @param peak null in a record of release 0.7.0
  */
-record WatchRecord(int format, Settings settings, LastPush last, List<Long> made) {
+record WatchRecord(
+        int format,
+        Settings settings,
+        LastPush last,
+        List<Long> made,
+        @Nullable Peak peak) {
 
     static final int FORMAT = 1;
 
@@ -38,8 +48,43 @@ record WatchRecord(int format, Settings settings, LastPush last, List<Long> made
      *
      * @param path the folder's real path
      * @param artifact {@code OWNER/NAME}
+     * @param link the path as it was given, if that leads through a link
      */
-    record Settings(String path, String artifact, String tag, PushOptions options, Strategy strategy, int keep) {
+    record Settings(
+            String path,
+            String artifact,
+            String tag,
+            PushOptions options,
+            Strategy strategy,
+            int keep,
+            @Nullable String link) {
+        /** The watch that a request starts or releases. */
+        static Optional<Settings> of(PushRequest request, Reference tag, Optional<Settings> former) {
+            String path = realPathOf(request.path());
+            Integer keep = request.watchKeep();
+            if (keep == null)
+                return former.filter(watch ->
+                                watch.path.equals(path) || watch.destination().equals(path))
+                        .map(watch -> watch.selectingLike(request, path));
+            return Optional.of(new Settings(
+                    path,
+                    tag.owner() + "/" + tag.name(),
+                    tag.selector().toString(),
+                    request.options(),
+                    request.target().strategy(),
+                    keep,
+                    path.equals(request.path()) ? null : request.path()));
+        }
+
+        /** A missing path is for the push to report. */
+        private static String realPathOf(String path) {
+            return FolderComparer.followed(Path.of(path)).toString();
+        }
+
+        /** Where the given path leads now. */
+        String destination() {
+            return link == null || !Files.exists(Path.of(link)) ? path : realPathOf(link);
+        }
 
         Path folder() {
             return Path.of(path);
@@ -54,7 +99,7 @@ record WatchRecord(int format, Settings settings, LastPush last, List<Long> made
         }
 
         /** A push by hand may add patterns and choose how links are taken, but drops no protection of the watch. */
-        Settings selectingLike(PushRequest request) {
+        private Settings selectingLike(PushRequest request, String newPath) {
             List<String> exclude = Stream.concat(
                             options.exclude().stream()
                                     .filter(pattern ->
@@ -62,12 +107,13 @@ record WatchRecord(int format, Settings settings, LastPush last, List<Long> made
                             request.options().exclude().stream())
                     .toList();
             return new Settings(
-                    path,
+                    newPath,
                     artifact,
                     tag,
                     new PushOptions(exclude, request.options().links(), options.snapshot()),
                     strategy,
-                    keep);
+                    keep,
+                    destination().equals(newPath) ? link : null);
         }
 
         /** Gives a push by hand the patterns of this watch. */
@@ -97,7 +143,10 @@ record WatchRecord(int format, Settings settings, LastPush last, List<Long> made
                 case KEEP_OUTSIDE -> Stream.of("--outside-links");
             };
             return Stream.of(
-                            Stream.of("push", path, target().toString()),
+                            Stream.of(
+                                    "push",
+                                    link == null || destination().equals(path) ? path : link,
+                                    target().toString()),
                             options.exclude().stream().flatMap(pattern -> Stream.of("--exclude", pattern)),
                             links,
                             options.snapshot() ? Stream.of("--snapshot") : Stream.<String>empty())
@@ -117,17 +166,23 @@ record WatchRecord(int format, Settings settings, LastPush last, List<Long> made
     record LastPush(
             long version, String tree, String body, long fingerprint, Set<String> findings, List<String> mounts) {}
 
+    WatchRecord holding(long nowMillis) {
+        return new WatchRecord(format, settings, last, made, peak == null ? null : peak.holding(nowMillis));
+    }
+
     WatchRecord without(List<Long> pruned) {
         return new WatchRecord(
                 format,
                 settings,
                 last,
-                made.stream().filter(number -> !pruned.contains(number)).toList());
+                made.stream().filter(number -> !pruned.contains(number)).toList(),
+                peak);
     }
 
     /** Whether a word of {@code withdraw} names the folder, the artifact, or the last version. */
     boolean isNamedBy(String word) {
-        if (word.startsWith("/")) return settings.folder().startsWith(word);
+        if (word.startsWith("/"))
+            return settings.folder().startsWith(word) || settings.destination().equals(word);
         return word.equals(last.tree())
                 || Stream.of(settings.artifact(), toShare().name())
                         .anyMatch(name -> name.equals(word) || name.endsWith("/" + word));

@@ -57,7 +57,8 @@ final class WatchedFolder {
         this.timing = timing;
         this.record = record;
         this.unfinished = unfinished;
-        this.fingerprint = record.last().fingerprint();
+        // A watch of release 0.7.0 scans once, which records its ignore files and mounts.
+        this.fingerprint = record.peak() == null ? 0 : record.last().fingerprint();
     }
 
     WatchRecord record() {
@@ -159,10 +160,20 @@ final class WatchedFolder {
                     failure.getMessage(),
                     Advice.of("to push the folder as it is: ")
                             .command(record.settings().command() + (isEmptied ? " --allow-empty" : "")));
+            keepPeak();
             return WatchMachine.Outcome.REFUSED;
         }
         hold = failure;
         return push.hasBegunToRead() ? WatchMachine.Outcome.FAILED : WatchMachine.Outcome.BLOCKED;
+    }
+
+    private void keepPeak() {
+        WatchRecord holding = record.holding(System.currentTimeMillis());
+        try {
+            if (!holding.equals(record)) save(holding);
+        } catch (IOException e) {
+            log.warn("cannot record the hold of {}: {}", record.settings().path(), e.toString());
+        }
     }
 
     private void remember(ChangeScreen listing) {

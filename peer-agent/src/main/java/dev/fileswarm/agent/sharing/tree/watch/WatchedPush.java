@@ -20,6 +20,7 @@ import dev.fileswarm.agent.sharing.tree.share.PushSupervisor;
 import dev.fileswarm.agent.sharing.tree.share.StandIns;
 import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
 import dev.fileswarm.agent.sharing.tree.work.Checkout;
+import dev.fileswarm.agent.sharing.tree.work.KnownVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -44,6 +45,7 @@ final class WatchedPush implements PushSupervisor {
 
     private @Nullable ChangeScreen screen;
     private boolean isListed;
+    private boolean wasUpdated;
 
     /** @param former null for the push that starts the watch */
     WatchedPush(
@@ -79,7 +81,8 @@ final class WatchedPush implements PushSupervisor {
                         settings.tag(),
                         settings.options(),
                         settings.strategy(),
-                        settings.keep()),
+                        settings.keep(),
+                        settings.link()),
                 new WatchRecord.LastPush(
                         version.number(),
                         version.tree(),
@@ -87,7 +90,10 @@ final class WatchedPush implements PushSupervisor {
                         found.fingerprint.value(),
                         found.findings,
                         found.mounts),
-                made);
+                made,
+                peak().filter(_ -> !isByHand())
+                        .map(peak -> peak.after(version, System.currentTimeMillis()))
+                        .orElse(Peak.of(version)));
     }
 
     /** What the listing has found; empty if it was cut short by anything but an unfinished file. */
@@ -118,6 +124,11 @@ final class WatchedPush implements PushSupervisor {
     public ScanOptions prepare(ScanOptions options, @Nullable Checkout checkout, StandIns standIns)
             throws AgentException {
         if (checkout == null && !isByHand()) throw refusal("the home has lost the folder's record");
+        wasUpdated = former != null
+                && checkout != null
+                && !checkout.version()
+                        .map(KnownVersion::tree)
+                        .equals(Optional.of(former.last().tree()));
         screen = new ChangeScreen(
                 settings.folder(), checkout == null ? null : checkout.base(), readiness, standIns, accepted());
         return options.withoutEditorFiles().withScreen(screen);
@@ -141,7 +152,12 @@ final class WatchedPush implements PushSupervisor {
             warnings.add("it would publish "
                     + Count.listed(secrets.stream().map(Printable::escaped), secrets.size(), PathList.MAX_NOTED)
                     + "; a line in " + ScanOptions.IGNORE_FILE + " leaves a file out");
-        warnings.addAll(0, PushWarning.texts(all, Kind.CONCERN, Kind.SHRINKAGE));
+        warnings.addAll(0, PushWarning.texts(all, Kind.CONCERN));
+        PushWarning.texts(all, Kind.SHRINKAGE).stream()
+                .findFirst()
+                .or(() ->
+                        peak().flatMap(peak -> peak.shrinkageOf(scan, settings.artifact(), System.currentTimeMillis())))
+                .ifPresent(warnings::add);
         if (!warnings.isEmpty()) throw refusal(String.join("; ", warnings));
     }
 
@@ -170,6 +186,11 @@ final class WatchedPush implements PushSupervisor {
     @Override
     public void replacing(ArtifactVersion current) throws AgentException, IOException {
         if (!isByHand()) new WatchGuard(parts, Objects.requireNonNull(former)).requireKnown(current);
+    }
+
+    /** Empty after an update, since another writer has then chosen what is gone. */
+    private Optional<Peak> peak() {
+        return Optional.ofNullable(former).filter(_ -> !wasUpdated).map(WatchRecord::peak);
     }
 
     private boolean isByHand() {

@@ -5,6 +5,11 @@ import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.KeyedLock;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.ScanScreen;
+import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
@@ -14,9 +19,9 @@ import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.tree.share.PushSupervisor;
+import dev.fileswarm.agent.sharing.tree.work.FolderScans;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -104,28 +109,58 @@ public final class Watches implements AutoCloseable {
         return report;
     }
 
-    /** The settings of the watch that a push starts or releases. */
-    private Optional<WatchRecord.Settings> settingsFor(PushRequest request) throws IOException {
+    /** What {@link #push} would do. */
+    public PushPreview preview(PushRequest request, PushPreview.EntryListener entries, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        WatchRecord.Settings settings = settingsFor(request).orElse(null);
+        if (settings == null) return parts.publisher().preview(request, PushSupervisor.NONE, entries, listener);
+        return parts.publisher()
+                .preview(settings.applyTo(request), pushByHand(request, settings, null, Set.of()), entries, listener);
+    }
+
+    /** How {@link #push} would list the request's path, for a dry run without the agent. */
+    public static ScanOptions storedOptions(Path storeFolder, PushRequest request, Reference tag)
+            throws AgentException, IOException {
+        Optional<WatchRecord.Settings> former = new WatchStore(StoreFile.WATCHES.in(storeFolder))
+                .load(_ -> {}).stream()
+                        .map(WatchRecord::settings)
+                        .filter(watch -> watch.target().equals(tag))
+                        .findFirst();
+        WatchRecord.Settings settings =
+                WatchRecord.Settings.of(request, tag, former).orElse(null);
+        if (settings == null) return FolderScans.like(request.options());
+        if (request.watchKeep() == null) return settings.scanOptions();
+        IncompleteFiles incomplete = new IncompleteFiles();
+        return settings.scanOptions()
+                .withScreen((_, location, status) -> status.kind() == FileStatus.Kind.FILE
+                                && !location.equals(settings.folder())
+                                && incomplete.reasonFor(location).isPresent()
+                        ? ScanScreen.Plain.LEAVE_OUT
+                        : ScanScreen.Plain.TAKE);
+    }
+
+    private Optional<WatchRecord.Settings> settingsFor(PushRequest request) {
         Reference tag = parts.publisher().tagOf(request.target());
-        String path = realPathOf(request);
-        if (request.watchKeep() != null)
-            return Optional.of(new WatchRecord.Settings(
-                    path,
-                    tag.owner() + "/" + tag.name(),
-                    tag.selector().toString(),
-                    request.options(),
-                    request.target().strategy(),
-                    request.watchKeep()));
-        return Optional.ofNullable(loops.get(tag))
-                .map(loop -> loop.record().settings())
-                .filter(settings -> settings.path().equals(path))
-                .map(settings -> settings.selectingLike(request));
+        return WatchRecord.Settings.of(
+                request,
+                tag,
+                Optional.ofNullable(loops.get(tag)).map(loop -> loop.record().settings()));
+    }
+
+    private WatchedPush pushByHand(
+            PushRequest request, WatchRecord.Settings settings, @Nullable WatchLoop former, Set<Path> restless) {
+        Readiness.Urgency urgency = request.watchKeep() == null ? Readiness.Urgency.BY_HAND : Readiness.Urgency.FIRST;
+        return new WatchedPush(
+                parts,
+                settings,
+                former == null ? null : former.record(),
+                new Readiness(timing, Set.of(), restless, urgency),
+                timing.quiet());
     }
 
     private PushReport pushPaused(PushRequest request, WatchRecord.Settings settings, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         Reference tag = settings.target();
-        Readiness.Urgency urgency = request.watchKeep() == null ? Readiness.Urgency.BY_HAND : Readiness.Urgency.FIRST;
         KeyedLock.Held pause = paused.acquire(tag);
         WatchLoop stopped = loops.get(tag);
         try {
@@ -133,19 +168,14 @@ public final class Watches implements AutoCloseable {
             parts.recovery().run(Instant.now()); // the pause may have interrupted a push
             Set<Path> restless = new HashSet<>();
             while (true) {
-                WatchedPush push = new WatchedPush(
-                        parts,
-                        settings,
-                        stopped == null ? null : stopped.record(),
-                        new Readiness(timing, Set.of(), restless, urgency),
-                        timing.quiet());
+                WatchedPush push = pushByHand(request, settings, stopped, restless);
                 try {
                     PushReport report = push.run(settings.applyTo(request), listener);
                     Map<String, String> unfinished = push.listing().orElseThrow().unfinished;
                     if (!unfinished.isEmpty())
                         listener.on(new AgentEvent.Warning("this version lacks the changes to "
                                 + WatchedFolder.describe(unfinished) + "; they follow when they are finished"));
-                    if (urgency == Readiness.Urgency.FIRST || stopped != null)
+                    if (request.watchKeep() != null || stopped != null)
                         replace(stopped, push.recordAfter(report), unfinished);
                     return report;
                 } catch (AgentException e) {
@@ -164,6 +194,10 @@ public final class Watches implements AutoCloseable {
             throws IOException {
         if (!Objects.equals(loops.get(record.settings().target()), stopped)) return;
         store.save(record);
+        if (stopped != null
+                && stopped.record().settings().link() != null
+                && !stopped.record().settings().path().equals(record.settings().path()))
+            parts.folderOf(stopped.record().settings()).withdraw();
         install(record, unfinished, /* isRestored= */ false);
     }
 
@@ -210,12 +244,6 @@ public final class Watches implements AutoCloseable {
             ended.add(loop.record().toShare());
         }
         return ended;
-    }
-
-    /** A missing path is for the push to report. */
-    private static String realPathOf(PushRequest request) throws IOException {
-        Path path = Path.of(request.path());
-        return Files.exists(path) ? path.toRealPath().toString() : request.path();
     }
 
     @Override

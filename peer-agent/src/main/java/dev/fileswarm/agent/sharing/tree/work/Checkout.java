@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.tree.work;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.scan.ExtraEntries;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
@@ -12,23 +13,31 @@ import dev.fileswarm.agent.service.error.AgentException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.Optional;
 
 /** A working copy whose base is open for one push, update or status. Not thread-safe. */
 public final class Checkout implements Closeable {
     private final WorkingCopy copy;
     private final FolderHistory history;
+    private final BitSet ownFiles;
     private final BaseFiles base;
     private boolean isUpdating;
 
-    Checkout(WorkingCopy copy, FolderHistory history, BaseFiles base) {
+    Checkout(WorkingCopy copy, FolderHistory history, BitSet ownFiles, BaseFiles base) {
         this.copy = copy;
         this.history = history;
+        this.ownFiles = ownFiles;
         this.base = base;
     }
 
     public BaseFiles base() {
         return base;
+    }
+
+    /** See {@link BaseChange#own}. */
+    boolean isOwn(TreeEntry entry) {
+        return entry instanceof TreeEntry.File file && ownFiles.get(file.number());
     }
 
     FolderHistory history() {

@@ -1,13 +1,10 @@
 package dev.fileswarm.agent.sharing.tree.work;
 
+import dev.fileswarm.agent.base.libc.BirthTime;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +17,9 @@ record Place(String path, @Nullable String fileId) {
     static Place of(Path path) {
         try {
             FileStatus status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
-            // A new folder often gets the inode of one that was just deleted.
-            FileTime born =
-                    Files.readAttributes(path, BasicFileAttributes.class).creationTime();
+
             return new Place(
-                    path.toString(),
-                    status.device() + ":" + status.identity().inode() + ":" + born.to(TimeUnit.NANOSECONDS));
+                    path.toString(), status.device() + ":" + status.identity().inode() + ":" + BirthTime.of(path));
         } catch (IOException e) {
             return new Place(path.toString(), null);
         }
@@ -33,7 +27,20 @@ record Place(String path, @Nullable String fileId) {
 
     /** Whether the folder that was here is now at the other place, and at no other path as well, as a hard link would be. */
     boolean wasRenamedTo(Place other) {
-        return fileId != null && fileId.equals(other.fileId) && (leadsTo(other) || !equals(of(Path.of(path))));
+        return isSameFile(other) && (leadsTo(other) || !isSameFile(of(Path.of(path))));
+    }
+
+    /** Without one, a new folder that has got the inode of a deleted one passes for that. */
+    boolean hasBirthTime() {
+        return fileId != null && !fileId.endsWith(":" + BirthTime.UNKNOWN);
+    }
+
+    /** Release 0.7.0 recorded the mtime where there is no time of birth. */
+    boolean isSameFile(Place now) {
+        if (fileId == null || now.fileId == null) return false;
+        return now.hasBirthTime()
+                ? fileId.equals(now.fileId)
+                : now.fileId.startsWith(fileId.substring(0, fileId.lastIndexOf(':') + 1));
     }
 
     /** Whether this path is the other one, or a link to it. */

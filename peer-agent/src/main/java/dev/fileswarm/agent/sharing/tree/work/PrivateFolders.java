@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.work;
 
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.name.Reference;
@@ -7,9 +8,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +26,13 @@ import java.util.stream.Stream;
  * @param served the private copies that the agent serves, which include those of subscriptions
  * @param hasReaders whether an artifact is private now, although its folder may have a version from before
  */
-public record PrivateFolders(WorkingCopies copies, Supplier<List<Holder>> served, Predicate<Reference> hasReaders) {
+public record PrivateFolders(
+        WorkingCopies copies,
+        Supplier<List<Holder>> served,
+        Predicate<Reference> hasReaders,
+        SubscribedFolders subscribed) {
     /** A folder with files of a private artifact, and the index that lists them. */
-    public record Holder(String artifact, long version, Path path, TreeMetadata files) {}
+    public record Holder(String artifact, long version, Path path, TreeMetadata files, PathFilter selection) {}
 
     /** The artifacts that have files at or below a real path. */
     public List<String> at(Path path) throws IOException {
@@ -49,23 +61,52 @@ public record PrivateFolders(WorkingCopies copies, Supplier<List<Holder>> served
                 .toList();
     }
 
+    Optional<SubscribedFolders.Found> subscribedAt(Path folder) {
+        return subscribed
+                .at(folder)
+                .map(found -> new SubscribedFolders.Found(
+                        found.artifact(), found.isPrivate() || hasReaders.test(Reference.parse(found.artifact()))));
+    }
+
+    /** The public artifacts that have a real path. */
+    List<String> publicArtifactsWith(Path path) throws IOException {
+        return copiesAbove(path).stream()
+                .filter(copy -> !copy.history().hasPrivateFiles() && overlaps(holderOf(copy), path, _ -> false))
+                .map(copy -> copy.state().artifact())
+                .distinct()
+                .toList();
+    }
+
+    private List<WorkingCopy> copiesAbove(Path path) throws IOException {
+        List<WorkingCopy> found = new ArrayList<>();
+        for (Path above = path; above != null; above = above.getParent()) found.addAll(copies.at(above));
+        return found;
+    }
+
+    /** The newest served copy of each private artifact that has no working copy, such as that of a subscription or an import. */
+    Collection<Holder> unrecorded() {
+        Set<Path> recorded = recorded().stream().map(WorkingCopy::path).collect(Collectors.toSet());
+        return served.get().stream()
+                .filter(holder -> !recorded.contains(holder.path()))
+                .collect(Collectors.toMap(
+                        Holder::artifact,
+                        holder -> holder,
+                        BinaryOperator.maxBy(Comparator.comparingLong(Holder::version)),
+                        TreeMap::new))
+                .values();
+    }
+
     /** The private working copies, also those that are missing. */
     List<WorkingCopy> recorded() {
         return copies.all().stream().filter(this::isPrivate).toList();
     }
 
     private List<String> overlapping(Path path, long since, Predicate<String> isShared) throws IOException {
-        List<WorkingCopy> candidates = new ArrayList<>();
-        for (Path above = path; above != null; above = above.getParent()) candidates.addAll(copies.at(above));
+        List<WorkingCopy> candidates = copiesAbove(path);
         copies.current().stream().filter(copy -> copy.path().startsWith(path)).forEach(candidates::add);
         List<Holder> holders = new ArrayList<>();
         for (WorkingCopy copy : candidates) {
-            if (copy.state().sequence() > since && isPrivate(copy))
-                holders.add(new Holder(
-                        copy.state().artifact(),
-                        copy.history().parts().getLast().version().number(),
-                        copy.path(),
-                        copy.baseFiles()));
+            if (copy.state().sequence() > since && isPrivate(copy)) holders.add(holderOf(copy));
         }
         if (since == 0) holders.addAll(served.get());
         return holders.stream()
@@ -73,6 +114,15 @@ public record PrivateFolders(WorkingCopies copies, Supplier<List<Holder>> served
                 .map(Holder::artifact)
                 .distinct()
                 .toList();
+    }
+
+    private static Holder holderOf(WorkingCopy copy) {
+        return new Holder(
+                copy.state().artifact(),
+                copy.history().parts().getLast().version().number(),
+                copy.path(),
+                copy.baseFiles(),
+                PathFilter.ALL);
     }
 
     private static boolean overlaps(Holder holder, Path path, Predicate<String> isShared) {

@@ -39,11 +39,18 @@ public final class PushReview {
         List<PushWarning> ofFiles = PushWarnings.of(request, folder().summary(), isPrivate, current);
         // A moved folder is a temporary one, which has no record.
         if (!request.has(Flag.MOVE)) {
-            if (!isPrivate) addConcern(disclosure.ofPrivateFiles(current == null));
+            Optional<String> ofPrivateFiles = isPrivate ? Optional.empty() : disclosure.ofPrivateFiles(current == null);
+            disclosure.ofSubscriptions(isPrivate).stream().map(Kind.CONCERN::of).forEach(warnings::add);
+            addConcern(ofPrivateFiles);
             if (!isPrivate && warnings.isEmpty())
-                addConcern(PrivateContents.find(disclosure.privateFolders().recorded(), folder()));
+                addConcern(PrivateContents.find(disclosure.privateFolders(), folder()));
+            if (isPrivate
+                    && (current == null
+                            || !request.readers().isEmpty()
+                            || folder().index().isSingleFile()))
+                disclosure.ofPublicFiles().map(Kind.PUBLIC_ALREADY::of).ifPresent(warnings::add);
             if (current == null && request.has(Flag.DEFAULT_NAME)) addConcern(comparison.ofForgottenName());
-            addConcern(disclosure.ofExcludedFiles());
+            disclosure.ofLeftOutFiles().stream().map(Kind.CONCERN::of).forEach(warnings::add);
             TagComparison.Result result = compareWith(current == null ? null : ArtifactVersion.of(current));
             addConcern(result.concern());
             base = result.base();

@@ -9,11 +9,15 @@ import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +92,29 @@ public final class ScannedFolder implements Closeable {
                 ? EntryPair.of(List.of(), tree.entries())
                 : checkout.base().pairWith(tree, PathFilter.ALL);
         return StreamSupport.stream(pairs.spliterator(), false).filter(pair -> !pair.isUnchanged());
+    }
+
+    /** Whether the base has no entry of this type at the path. */
+    static boolean isNew(EntryPair change) {
+        return change.next() != null
+                && (change.former() == null
+                        || change.former().getClass() != change.next().getClass());
+    }
+
+    /** Recognizes the files whose bytes the base has under a path that is gone. */
+    Predicate<TreeEntry> renamedFiles() {
+        Set<ContentId> removed = changes()
+                .flatMap(pair -> pair.next() == null && pair.former() instanceof TreeEntry.File file
+                        ? Stream.of(file.content())
+                        : Stream.empty())
+                .limit(MAX_REMEMBERED_CHANGES)
+                .collect(Collectors.toSet());
+        return entry -> entry instanceof TreeEntry.File file && removed.contains(file.content());
+    }
+
+    /** Whether a push from this folder has added an entry of the base, and no update has changed it since. */
+    boolean isOwn(TreeEntry entry) {
+        return checkout != null && checkout.isOwn(entry);
     }
 
     /** The paths of the files and links among some changes. */

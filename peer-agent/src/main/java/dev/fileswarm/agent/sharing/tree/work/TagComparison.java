@@ -16,6 +16,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,18 +60,14 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
         if (current == null) return new Result(own, Optional.empty());
         Lineage merged = own.union(Lineage.of(current));
         if (current.tree().equals(folder.tree())) return new Result(merged, Optional.empty());
-        if (history.equalsTree(current.tree()) || own.contains(current.number())) {
-            Optional<String> excluded = ofExcludedFiles(current);
-            // Without a base, the other writers' folders keep those files.
-            return new Result(excluded.isPresent() ? Lineage.NONE : merged, excluded);
-        }
+        if (history.equalsTree(current.tree()) || own.contains(current.number())) return buildingOn(merged, current);
         boolean hasBase =
                 !history.parts().isEmpty() && history.parts().getLast().path().isEmpty();
         boolean isPart = !history.parts().isEmpty() && history.lacksPaths();
-        if (!isPart && !ifCurrent && !hasOtherWriter(current, own)) return new Result(own, Optional.empty());
+        if (!isPart && !ifCurrent && !hasOtherWriter(current, own)) return buildingOn(own, current);
 
         Optional<PathList> dropped = droppedFrom(current);
-        if (dropped.isPresent() && dropped.get().count() == 0) return new Result(merged, Optional.empty());
+        if (dropped.isPresent() && dropped.get().count() == 0) return buildingOn(merged, current);
         String problem = folder.path() + (isPart ? " has only a part of " : " is not based on ") + current.reference()
                 + ", which " + current.pushedBy() + " has pushed; "
                 + dropped.map(paths -> "pushing it drops what that version has at " + paths.names())
@@ -118,15 +116,26 @@ public record TagComparison(ScannedFolder folder, WorkingCopies copies, PeerName
         }
     }
 
-    /** Another writer may have added files that this folder's patterns leave out. */
-    private Optional<String> ofExcludedFiles(ArtifactVersion current) {
-        if (!isOthers(current) || !folder.hasExclusions()) return Optional.empty();
+    /** Leaving a path out is not deleting it. A push that drops other writers' files that way builds on nothing, so their folders keep them. */
+    private Result buildingOn(Lineage base, ArtifactVersion current) throws AgentException, IOException {
+        if (!folder.hasExclusions()) return new Result(base, Optional.empty());
         PathList dropped = ScannedFolder.pathsOf(folder.changes()
                 .filter(pair -> pair.next() == null
+                        && !folder.isOwn(pair.any())
                         && Files.exists(folder.path().resolve(pair.any().path()), LinkOption.NOFOLLOW_LINKS)));
-        return Optional.of(dropped)
-                .filter(paths -> paths.count() > 0)
-                .map(paths -> "the exclusions of this push drop files of " + current.reference() + ", which "
-                        + current.pushedBy() + " has pushed: " + paths.names());
+        if (dropped.count() == 0) return new Result(base, Optional.empty());
+        Set<String> writers = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        writers.add(current.pushedBy());
+        List<ArtifactVersion> known = versions.recent(current.artifact()).stream()
+                .filter(version -> base.contains(version.number()))
+                .toList();
+        known.forEach(version -> writers.add(version.pushedBy()));
+        if (known.size() < base.size()) writers.add(current.owner()); // stands for the authors of pruned versions
+        writers.remove(signer.value());
+        if (writers.isEmpty()) return new Result(base, Optional.empty());
+        return new Result(
+                Lineage.NONE,
+                Optional.of("the exclusions of this push drop files of " + current.reference() + " that "
+                        + String.join(" or ", writers) + " has pushed: " + dropped.names()));
     }
 }

@@ -53,6 +53,7 @@ public final class WorkingCopies {
 
     private final Path folder;
     private final MoveListener listener;
+    private final PrivateStreams privateStreams;
     private final List<WorkingCopy> copies = new CopyOnWriteArrayList<>();
     private final AtomicLong lastSequence = new AtomicLong();
     private volatile boolean ownsStore;
@@ -63,6 +64,11 @@ public final class WorkingCopies {
     public WorkingCopies(Path storeFolder, MoveListener listener) {
         this.folder = StoreFile.WORKING_COPIES.in(storeFolder);
         this.listener = listener;
+        this.privateStreams = new PrivateStreams(storeFolder);
+    }
+
+    public PrivateStreams privateStreams() {
+        return privateStreams;
     }
 
     /** Reads a store that this process does not own, for {@link #list} and {@link #edits}. */
@@ -232,6 +238,7 @@ public final class WorkingCopies {
         Set<String> artifacts = new HashSet<>();
         for (WorkingCopy copy : all()) {
             if (copy.state().place().wasRenamedTo(place)
+                    && (place.hasBirthTime() || copy.path().equals(path) || copy.resembles(path))
                     && artifacts.add(copy.state().artifact())) move(copy, place);
         }
         return current().stream().filter(copy -> copy.path().equals(path)).toList();

@@ -7,7 +7,9 @@ import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.scan.LeftOut;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.content.tree.staging.BaseMerge;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
@@ -16,6 +18,8 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * record.json   the {@link State}, whose replacement commits a change
- * NUMBER/       the index and identities of the base, or of an update that has begun; hard links where possible
+ * NUMBER/       the index and identities of the base, of a former base, or of an update that has begun; hard links where possible
  * </pre>
  */
 final class WorkingCopy {
@@ -43,6 +47,8 @@ final class WorkingCopy {
      * @param base the subfolder that describes the history's parts
      * @param begun null unless an update is replacing files, or was cut short
      * @param sequence orders the records of a home by their last use; about the time in milliseconds since 1970
+     * @param leftOut by the last push
+     * @param updates the latest ones, newest first
      */
     record State(
             int format,
@@ -51,18 +57,26 @@ final class WorkingCopy {
             FolderHistory history,
             String base,
             @Nullable Begun begun,
-            long sequence) {
+            long sequence,
+            LeftOut leftOut,
+            List<PastUpdate> updates) {
         State {
             Objects.requireNonNull(place);
             Objects.requireNonNull(history);
+            leftOut = Objects.requireNonNullElse(leftOut, LeftOut.NONE); // release 0.7.0 has neither
+            updates = Objects.requireNonNullElse(updates, List.of());
         }
 
         State with(FolderHistory newHistory, String newBase, @Nullable Begun newBegun) {
-            return new State(format, place, artifact, newHistory, newBase, newBegun, sequence);
+            return new State(format, place, artifact, newHistory, newBase, newBegun, sequence, leftOut, updates);
         }
 
         State at(Place newPlace, long newSequence) {
-            return new State(format, newPlace, artifact, history, base, begun, newSequence);
+            return new State(format, newPlace, artifact, history, base, begun, newSequence, leftOut, updates);
+        }
+
+        State remembering(LeftOut newLeftOut, List<PastUpdate> newUpdates) {
+            return new State(format, place, artifact, history, base, begun, sequence, newLeftOut, newUpdates);
         }
     }
 
@@ -89,7 +103,8 @@ final class WorkingCopy {
     static WorkingCopy create(Path parent, Place place, String artifact, FolderHistory history) throws IOException {
         Path folder = Files.createTempDirectory(Files.createDirectories(parent), "");
         PlainFiles.forceFolder(parent);
-        return new WorkingCopy(folder, new State(FORMAT, place, artifact, history, "", null, 0));
+        return new WorkingCopy(
+                folder, new State(FORMAT, place, artifact, history, "", null, 0, LeftOut.NONE, List.of()));
     }
 
     static boolean isLeftover(Path folder) {
@@ -145,13 +160,16 @@ final class WorkingCopy {
 
     /** Opens the base as it is recorded. */
     synchronized Checkout open() throws IOException {
-        return new Checkout(this, history(), openBase());
+        return new Checkout(this, history(), BaseChange.readOwn(baseFiles()), openBase());
     }
 
     private BaseFiles openBase() throws IOException {
-        List<Part> parts = history().parts();
+        return openBase(history().parts(), state.base());
+    }
+
+    private BaseFiles openBase(List<Part> parts, String name) throws IOException {
         return BaseFiles.open(
-                metadata(state.base()), parts.size() == 1 ? parts.getFirst().filter() : PathFilter.ALL);
+                metadata(name), parts.size() == 1 ? parts.getFirst().filter() : PathFilter.ALL);
     }
 
     /** Records a push or a download. Its index and identities must be on disk durably. */
@@ -159,10 +177,35 @@ final class WorkingCopy {
             throws IOException, InterruptedException {
         State current = state.at(Place.of(path()), sequence);
         FolderHistory next = history().after(event);
-        commit(
-                next.parts().size() == 1
-                        ? current.with(next, link(files), null)
-                        : merge(current, next, files, BaseMerge::afterDownload));
+        State based = next.parts().size() == 1
+                ? current.with(next, link(files), null)
+                : merge(current, next, files, BaseMerge::afterDownload);
+        BaseChange change = changeTo(based, event);
+        change.writeOwn(metadata(based.base()));
+        List<PastUpdate> updates = new ArrayList<>(state.updates());
+        if (!change.sample().isEmpty())
+            updates.addFirst(new PastUpdate(history().parts(), state.base(), change.sample()));
+        commit(based.remembering(
+                event instanceof FolderEvent.Pushed ? LeftOut.read(files).after(state.leftOut()) : state.leftOut(),
+                updates.stream().limit(PastUpdate.MAX_KEPT).toList()));
+    }
+
+    private BaseChange changeTo(State next, FolderEvent event) {
+        if (state.base().isEmpty()) return BaseChange.ofAll(event);
+        boolean isPush = event instanceof FolderEvent.Pushed;
+        try {
+            BitSet own = BaseChange.readOwn(baseFiles());
+            if (isPush
+                    && own.cardinality()
+                            == history().parts().getLast().version().files()) return BaseChange.ofAll(event);
+            try (BaseFiles before = openBase();
+                    BaseFiles after = openBase(next.history().parts(), next.base())) {
+                return BaseChange.between(before, own, after, isPush);
+            }
+        } catch (IOException e) {
+            log.warn("the former base of {} is damaged: {}", path(), e.toString());
+            return new BaseChange(new BitSet(), List.of());
+        }
     }
 
     /** Records a download that found the base as it is, but may have another number or tag. */
@@ -189,10 +232,49 @@ final class WorkingCopy {
         isUpdating = false;
     }
 
-    /** Adds the files that an interrupted update has placed to the base, so that they do not pass for the user's edits. */
+    /** Whether a path has the type of this copy, and a folder one of its entries. */
+    boolean resembles(Path other) {
+        try (Checkout checkout = open()) {
+            TreeIndex index = checkout.base().index();
+            return index.isSingleFile()
+                    ? Files.isRegularFile(other)
+                    : index.children("").anyMatch(entry -> Files.exists(other.resolve(entry.path())));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Corrects the base after an interrupted update or a restore from a backup, so that neither passes for the user's edits. */
     synchronized void recover() throws IOException, InterruptedException {
-        Begun begun = state.begun();
-        if (begun == null || isUpdating) return;
+        if (isUpdating) return;
+        if (state.begun() != null) addPlacedFiles(state.begun());
+        else if (!state.updates().isEmpty()) dropLostUpdates();
+    }
+
+    /** A folder that has lost its last updates is like one in which they were interrupted. */
+    private void dropLostUpdates() throws IOException, InterruptedException {
+        List<PastUpdate> updates = state.updates();
+        try (BaseFiles current = openBase()) {
+            int lost = new RestoreCheck(state, current, path()).countLostUpdates();
+            if (lost == 0) return;
+            PastUpdate oldest = updates.get(lost - 1);
+            boolean mayBeOlder = lost == PastUpdate.MAX_KEPT && !current.index().isSingleFile();
+            TreeMetadata merged = newMetadata();
+            try (BaseFiles former = mayBeOlder
+                    ? BaseFiles.open(baseFiles(), PathFilter.of(List.of(), List.of("*")))
+                    : openBase(oldest.parts(), oldest.base())) {
+                BaseMerge.afterInterruption(former, current, path(), merged);
+            }
+            SteadyFile.sync(merged.index());
+            SteadyFile.sync(merged.identities());
+            List<Part> parts = Stream.concat(oldest.parts().stream(), history().parts().stream())
+                    .toList();
+            commit(state.with(history().withParts(parts), seal(merged), null)
+                    .remembering(state.leftOut(), List.copyOf(updates.subList(lost, updates.size()))));
+        }
+    }
+
+    private void addPlacedFiles(Begun begun) throws IOException, InterruptedException {
         FolderHistory mixed = history()
                 .withParts(Stream.concat(history().parts().stream(), Stream.of(begun.part()))
                         .toList());
@@ -249,6 +331,7 @@ final class WorkingCopy {
             for (Path child : children) {
                 boolean isUsed = child.endsWith(RECORD)
                         || child.endsWith(next.base())
+                        || next.updates().stream().anyMatch(update -> child.endsWith(update.base()))
                         || (next.begun() != null && child.endsWith(next.begun().files()));
                 if (!isUsed) Folders.deleteRecursively(child);
             }

@@ -96,7 +96,8 @@ function Shared({ items, reload, onPush }) {
     if (!(await confirmWithdrawal(withdrawn, items, watches))) return;
     const paths = new Set(withdrawn.map((item) => (item.origin === 'snapshot' ? item.name : item.path)));
     const stopped = await post('withdrawals', { paths: [...paths] });
-    toast(`Stopped sharing ${count(stopped, 'item')}.`);
+    toast(`Stopped sharing ${count(stopped.count, 'item')}.`);
+    for (const text of stopped.stillServed) toast(text, 'danger');
     setSelected(new Set());
     reload();
   }

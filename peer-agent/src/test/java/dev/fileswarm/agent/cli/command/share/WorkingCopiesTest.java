@@ -3,9 +3,6 @@ package dev.fileswarm.agent.cli.command.share;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fileswarm.agent.cli.AgentHomes;
-import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.tracker.FakeTracker;
@@ -17,111 +14,11 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import mockwebserver3.RecordedRequest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Anna has pushed a folder, and the writer Ben has downloaded it. Each test has an artifact of its own. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(60)
 @Tag("slow")
-class WorkingCopiesTest {
-    private AgentHomes homes;
-    private CommandLineRunner anna;
-    private CommandLineRunner ben;
-    private int count;
-    private String artifact;
-    private Path folder;
-    private Path annas;
-    private Path bens;
-
-    @BeforeAll
-    void start(@TempDir Path shared) throws IOException {
-        homes = new AgentHomes(shared);
-        anna = homes.online("anna");
-        ben = homes.online("ben");
-    }
-
-    @AfterAll
-    void stop() throws InterruptedException {
-        homes.stop();
-    }
-
-    @BeforeEach
-    void share(@TempDir Path own) throws IOException {
-        folder = own;
-        artifact = "anna/docs" + count++;
-        annas = new TestTree()
-                .file("notes", artifact)
-                .file("plan", "plan")
-                .folder("test")
-                .file("test/a", "a")
-                .file("test/b", "b")
-                .folder("train")
-                .file("train/c", "c")
-                .file("train/d", "d")
-                .writeFolder(own.resolve("annas"));
-        bens = Files.createDirectory(own.resolve("parent")).resolve("bens");
-        ok(push(anna, annas));
-        ok(anna.run("writers", artifact, "add", "ben"));
-        ok(get(ben, bens));
-    }
-
-    private Ran push(CommandLineRunner home, Path path, String... options) {
-        return run(home, options, "push", path.toString(), artifact);
-    }
-
-    private Ran get(CommandLineRunner home, Path path, String... options) {
-        return run(home, options, "get", artifact, "-o", path.toString(), "--give-up-after", "20");
-    }
-
-    private static Ran run(CommandLineRunner home, String[] options, String... command) {
-        return home.run(Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new));
-    }
-
-    /** Returns the notes and warnings. */
-    private static String ok(Ran ran) {
-        assertThat(ran.status()).as(ran.err()).isZero();
-        return ran.err();
-    }
-
-    private static String failed(Ran ran) {
-        assertThat(ran.status()).as(ran.err()).isNotZero();
-        return ran.err();
-    }
-
-    private CommandLineRunner annaTyping(String answer) {
-        return new CommandLineRunner(anna.home().getParent())
-                .with("FILESWARM_TRACKER", homes.tracker().url())
-                .onTerminal()
-                .typing(answer + "\n");
-    }
-
-    private long latest() {
-        return homes.tracker()
-                .artifacts
-                .lastMove("anna", artifact.substring("anna/".length()), "latest")
-                .version()
-                .number();
-    }
-
-    private void benPushesPlan() throws IOException {
-        Files.writeString(bens.resolve("plan"), "by ben");
-        assertThat(ok(push(ben, bens, "--if-current"))).doesNotContain("warning");
-    }
-
-    private static Path copy(Path from, Path to) throws IOException {
-        try (Stream<Path> paths = Files.walk(from)) {
-            for (Path path : paths.toList()) Files.copy(path, to.resolve(from.relativize(path)));
-        }
-        return to;
-    }
-
+class WorkingCopiesTest extends TwoWritersFixture {
     @Test
     void two_writers_take_turns_and_keep_their_edits() throws IOException {
         benPushesPlan();

@@ -1,0 +1,76 @@
+package dev.fileswarm.agent.content.tree.scan;
+
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the rules of a folder's last push to the entries that are new in its next one. Not thread-safe. */
+public final class FormerRules {
+    /**
+     * Why an entry was left out.
+     *
+     * @param path the topmost path that the rule has matched, as it was named then
+     * @param ignoreFile the path of the file with the rule; null for a pattern of the command
+     */
+    public record Match(String path, @Nullable String ignoreFile) {}
+
+    private final Path root;
+    private final LeftOut former;
+    private final Exclusions patterns;
+    private final Map<String, Exclusions> byIgnoreFolder = new HashMap<>();
+
+    /** The former paths of the new folders that were moved, by their new paths. */
+    private final Map<String, String> moved = new HashMap<>();
+
+    public FormerRules(Path root, List<String> exclude, LeftOut former) {
+        this.root = root;
+        this.former = former;
+        this.patterns = new Exclusions(ScanOptions.DEFAULT.withExcludes(exclude));
+    }
+
+    /** Judges an entry at its path, and at the one that it had before a move. Call it for each new entry, in index order. */
+    public Optional<Match> next(TreeEntry entry) {
+        boolean isFolder = entry instanceof TreeEntry.Folder;
+        Optional<String> formerPath = formerPathOf(entry.path());
+        if (isFolder) formerPath.ifPresent(path -> moved.put(entry.path(), path));
+        return match(entry.path(), isFolder).or(() -> formerPath.flatMap(path -> match(path, isFolder)));
+    }
+
+    /** A left-out path that has got another name, as {@code x.tmp} does, is meant to be published. */
+    private Optional<String> formerPathOf(String path) {
+        if (former.paths().isEmpty() && former.folders().isEmpty()) return Optional.empty();
+        String name = TreePaths.name(path);
+        Optional<String> identity = LeftOut.identityOf(root.resolve(path));
+        return identity.map(former.paths()::get)
+                .filter(before -> TreePaths.name(before).equals(name))
+                .or(() -> identity.map(former.folders()::get))
+                .or(() -> Optional.ofNullable(moved.get(TreePaths.parent(path)))
+                        .map(folder -> TreePaths.child(folder, name)));
+    }
+
+    private Optional<Match> match(String path, boolean isFolder) {
+        List<String> names = List.of(path.split("/", -1));
+        Exclusions rules = patterns;
+        String reached = "";
+        for (int depth = 0; depth < names.size(); depth++) {
+            rules = inside(rules, reached, depth);
+            reached = TreePaths.child(reached, names.get(depth));
+            Exclusions.Rule rule = rules.ruleFor(names.subList(0, depth + 1), isFolder || depth + 1 < names.size())
+                    .orElse(null);
+            if (rule == null) continue;
+            String file = TreePaths.child(String.join("/", names.subList(0, rule.depth())), ScanOptions.IGNORE_FILE);
+            return Optional.of(new Match(reached, rule.reason() == LeftOutReason.IGNORED ? file : null));
+        }
+        return Optional.empty();
+    }
+
+    private Exclusions inside(Exclusions outer, String folder, int depth) {
+        String text = former.ignoreFiles().get(folder);
+        return text == null ? outer : byIgnoreFolder.computeIfAbsent(folder, _ -> outer.withIgnoreFile(text, depth));
+    }
+}
