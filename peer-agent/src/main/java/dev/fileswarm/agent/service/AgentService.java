@@ -62,6 +62,9 @@ public interface AgentService {
     /** Artifacts: folders and files with versions. */
     TreesService trees();
 
+    /** The files that pushes and updates have superseded. */
+    HistoryService history();
+
     /** Who may read private artifacts. */
     ReadersService readers();
 

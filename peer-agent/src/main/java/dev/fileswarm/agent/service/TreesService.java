@@ -94,6 +94,9 @@ public interface TreesService {
     TagChange rollBack(RolloutRequest request, boolean further)
             throws AgentException, IOException, InterruptedException;
 
+    /** Returns the reference of the version that {@link #rollBack} would choose. */
+    String rollbackTarget(RolloutRequest request, boolean further) throws AgentException, IOException;
+
     /** Like {@link #rollBack}, but fails with {@code rollout-superseded} unless the tag's last move has this counter. */
     TagChange undoMove(String artifact, String tag, long counter)
             throws AgentException, IOException, InterruptedException;

@@ -27,6 +27,7 @@ import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.DownloadsService;
+import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.Limits;
 import dev.fileswarm.agent.service.LookupService;
 import dev.fileswarm.agent.service.PeopleService;
@@ -217,7 +218,12 @@ public final class Agent implements AgentService, AutoCloseable {
             this.jobs = services.jobs();
             this.monitor = new Monitor(tracker, people, library, pool, jobs, services.gateways(), told, store);
             serveLeft();
-            held.startChecks(jobs::retryAfterDiskFailures, () -> recoverPushes(Instant.now()), writerCleanup(), opened);
+            held.startChecks(
+                    jobs::retryAfterDiskFailures,
+                    services.history()::maintain,
+                    () -> recoverPushes(Instant.now()),
+                    writerCleanup(),
+                    opened);
             advertising.schedule(timers);
             this.listings = opened.add(new ListingSender(held.trees(), tracker, standing::isOnline, told::tell));
             listings.start();
@@ -390,6 +396,11 @@ public final class Agent implements AgentService, AutoCloseable {
     @Override
     public TreesService trees() {
         return services.trees();
+    }
+
+    @Override
+    public HistoryService history() {
+        return services.history();
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  * @param limits of what is sent and received, to begin with
  * @param subscriptions those that the settings define
  * @param pushCacheBytes the space for the caches of all folders that are pushed in place
+ * @param historyBytes the space for superseded files
  * @param streamCacheBytes the space for the streams of one content
  * @param software name and version, told to other peers
  */
@@ -44,6 +45,7 @@ public record AgentSettings(
         FolderSettings folders,
         DiskReserve.Size reservedSpace,
         long pushCacheBytes,
+        long historyBytes,
         BucketSettings buckets,
         long streamCacheBytes,
         String software) {

@@ -27,6 +27,10 @@ import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
 import dev.fileswarm.agent.sharing.download.targets.TreeOwners;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
+import dev.fileswarm.agent.sharing.history.History;
+import dev.fileswarm.agent.sharing.history.HistoryRecorder;
+import dev.fileswarm.agent.sharing.history.Restorer;
+import dev.fileswarm.agent.sharing.history.store.HistoryStore;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.people.People;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
@@ -45,12 +49,18 @@ import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.presence.Announcer;
 import dev.fileswarm.agent.tracker.presence.EventFeed;
 import java.io.IOException;
+import java.time.InstantSource;
 import org.jspecify.annotations.NullMarked;
 
-/** The parts of an agent that download: jobs, streams, trees, subscriptions and the gateway. */
+/** The parts of an agent that download: jobs, streams, trees, new History(restorer), subscriptions and the gateway. */
 @NullMarked
 record DownloadServices(
-        JobManager jobs, StreamDownloads streams, Trees trees, Subscriptions subscriptions, Gateways gateways) {
+        JobManager jobs,
+        StreamDownloads streams,
+        Trees trees,
+        History history,
+        Subscriptions subscriptions,
+        Gateways gateways) {
 
     /** How the agent reaches the tracker and other peers. */
     record Network(
@@ -81,7 +91,16 @@ record DownloadServices(
                 new Transfers(storage.library(), finder, new PoolDialer(network.pool()), network.meetings(), line);
 
         IndexCache indexCache = opened.add(new IndexCache(StoreFile.INDEXES.in(settings.file(HomeFile.STORE))));
-        TreeIndexes indexes = new TreeIndexes(indexCache, transfers, owners);
+        HistoryRecorder recorder = new HistoryRecorder(
+                new HistoryStore(
+                        settings.file(HomeFile.STORE),
+                        settings.historyBytes(),
+                        settings.reservedSpace(),
+                        InstantSource.system()),
+                storage.trees(),
+                network.artifacts());
+        Restorer restorer = new Restorer(recorder);
+        TreeIndexes indexes = new TreeIndexes(indexCache, transfers, owners, restorer);
         HeldTrees held = new HeldTrees(storage.library(), storage.trees());
         TreeSeeder seeder = new TreeSeeder(storage.trees());
         Artifacts artifacts = network.artifacts();
@@ -91,13 +110,15 @@ record DownloadServices(
                 new ShrinkGuard(network.tracker().artifacts(), settings.name()),
                 new PatchBases(artifacts, held, indexes::fetchIfAvailable),
                 new PushQuotas(network.tracker(), network.announcer(), storage.trees()),
-                VersionMetadata::describe);
+                VersionMetadata::describe,
+                recorder);
         TreeRemover remover = new TreeRemover(storage.trees(), artifacts.removals(), network.pool()::uploads);
         PushRecovery recovery =
                 new PushRecovery(storage.trees(), network.tracker().artifacts());
         Watches watches = opened.add(new Watches(
                 new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log),
                 settings.file(HomeFile.STORE)));
+        LostVersions lostVersions = new LostVersions(network.tracker(), artifacts.lookup());
         Trees trees = new Trees(
                 storage.trees(),
                 publisher,
@@ -106,15 +127,16 @@ record DownloadServices(
                 artifacts,
                 indexes,
                 new TreeEstimates(indexes, held),
+                lostVersions,
                 network.duplicate(),
                 network.connectivity());
-        LostVersions lostVersions = new LostVersions(network.tracker(), artifacts.lookup());
+
         StreamReaders readers = new StreamReaders(
                 transfers, StoreFile.STREAMS.in(settings.file(HomeFile.STORE)), settings.streamCacheBytes());
         StreamDownloads streams = new StreamDownloads(
-                readers, indexes, lostVersions, held.workingCopies().privateStreams());
-        JobTargets targets =
-                new JobTargets(unfinished, transfers, indexes, seeder, held, new DiskReserve(settings.reservedSpace()));
+                readers, indexes, lostVersions, held.workingCopies().privateStreams(), restorer);
+        JobTargets targets = new JobTargets(
+                unfinished, transfers, indexes, seeder, held, new DiskReserve(settings.reservedSpace()), restorer);
         FormerFiles formerFiles = new FormerFiles(storage.catalogue(), unfinished);
         JobManager jobs = opened.add(new JobManager(
                 storage.catalogue(), targets, formerFiles, lostVersions, line, storage.shares()::seeded, log::say));
@@ -143,6 +165,7 @@ record DownloadServices(
                 indexCache,
                 transfers,
                 network.pool());
-        return new DownloadServices(jobs, streams, trees, subscriptions, opened.add(new Gateways(settings, parts)));
+        return new DownloadServices(
+                jobs, streams, trees, new History(restorer), subscriptions, opened.add(new Gateways(settings, parts)));
     }
 }

@@ -62,7 +62,12 @@ record HeldContent(
      * Starts the periodic checks. Each has a platform thread of its own: a network folder that does not answer blocks it, and a
      * blocked virtual thread would take a processor from all others.
      */
-    void startChecks(Runnable retryDownloads, Runnable recoverPushes, WriterCleanup cleanup, OpenParts opened) {
+    void startChecks(
+            Runnable retryDownloads,
+            Runnable thinHistory,
+            Runnable recoverPushes,
+            WriterCleanup cleanup,
+            OpenParts opened) {
         WorkBudget.Job fileChecks = work.newJob();
         repeat(opened.add(Timers.start("recheck shared files")), () -> {
             fileChecks.runIfDue(WorkBudget.Kind.PATHS, CopyChecks.INTERVAL, files::recheck);
@@ -73,6 +78,7 @@ record HeldContent(
         repeat(opened.add(Timers.start("recheck shared trees")), () -> {
             rootChecks.runIfDue(WorkBudget.Kind.PATHS, CopyChecks.INTERVAL, trees.checks()::trackRoots);
             trees.checks().recheck(/* evenIfNotDue= */ false);
+            thinHistory.run();
         });
         Timers withTracker = opened.add(Timers.start("compare pushes with the tracker"));
         withTracker.after(FIRST_RECOVERY, recoverPushes);

@@ -33,6 +33,8 @@ import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.connectivity.Connectivity;
+import dev.fileswarm.agent.sharing.download.targets.LossWatch;
+import dev.fileswarm.agent.sharing.download.targets.LostVersions;
 import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
@@ -60,6 +62,7 @@ record Trees(
         Artifacts artifacts,
         TreeIndexes indexes,
         TreeEstimates estimates,
+        LostVersions lostVersions,
         DuplicateIdentity duplicate,
         Connectivity connectivity)
         implements TreesService {
@@ -200,6 +203,14 @@ record Trees(
     }
 
     @Override
+    public String rollbackTarget(RolloutRequest request, boolean further) throws AgentException, IOException {
+        return artifacts
+                .moves()
+                .rollbackTarget(parse(request.reference()), parseTag(request.tag()), request.strategy(), further)
+                .toString();
+    }
+
+    @Override
     public TagChange undoMove(String artifact, String tag, long counter)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(() -> artifacts.moves().undoMove(parse(artifact), parseTag(tag), counter));
@@ -257,7 +268,8 @@ record Trees(
     public String index(ArtifactVersion version, FetchOptions options, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return DiskProblems.explaining(
-                () -> indexes.fetch(version, options, listener).toString());
+                () -> indexes.fetch(version, options, LossWatch.ofIndex(lostVersions, version, listener))
+                        .toString());
     }
 
     @Override

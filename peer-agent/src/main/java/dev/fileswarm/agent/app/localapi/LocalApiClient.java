@@ -38,6 +38,7 @@ public final class LocalApiClient {
     private static final int MAX_HEAD_CHARS = 8_192;
     private static final int FIRST_REVISION_WITH_PATCHES = 4;
     private static final int FIRST_REVISION_WITH_WORKING_COPIES = 6;
+    private static final int FIRST_REVISION_WITH_HISTORY = 7;
 
     private final LocalApiAddress address;
     private final Duration readTimeout;
@@ -79,6 +80,10 @@ public final class LocalApiClient {
     }
 
     private Call.Request request(Call call, Object[] arguments) throws AgentException {
+        if (address.revision() < FIRST_REVISION_WITH_HISTORY
+                && arguments.length > 0
+                && arguments[0] instanceof FetchRequest fetch
+                && fetch.destination().conflictLabel() != null) throw StreamFormat.otherVersion("an earlier release");
         if (!call.isServedBy(address.revision())) {
             Optional<Call.Request> translated =
                     address.revision() == 0 ? EarlierLookup.of(call, arguments) : Optional.empty();

@@ -10,6 +10,7 @@ public enum StoreFile {
     PRIVATE_TREES("private-trees"),
     WORKING_COPIES("working-copies"),
     WATCHES("watches"),
+    HISTORY("history"),
     WITHDRAWN("withdrawn"),
     INDEXES("indexes"),
     STREAMS("streams"),

@@ -58,7 +58,7 @@ public final class ArtifactLookup {
                     ErrorCode.BAD_REFERENCE,
                     e.getMessage(),
                     PathReference.tryParse(text).isPresent()
-                            ? "this command takes a whole artifact; only get, ls, verify and link take a path inside one"
+                            ? "this command takes a whole artifact; only get, ls, verify, link, versions and diff take a path inside one"
                             : "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
         }
     }
@@ -176,7 +176,28 @@ public final class ArtifactLookup {
     /** Resolves a reference through an agent, which verifies the owner's signature. */
     public ArtifactVersion resolve(AgentService agent, Reference reference)
             throws AgentException, IOException, InterruptedException {
-        return explained(agent.trees().resolve(reference.toString()));
+        try {
+            return explained(agent.trees().resolve(reference.toString()));
+        } catch (AgentException e) {
+            throw withHistoryAdvice(e, agent, reference);
+        }
+    }
+
+    /** Points to history if the tracker has forgotten a version or does not answer, and this machine still has it. */
+    public static AgentException withHistoryAdvice(AgentException failure, AgentService agent, Reference reference)
+            throws IOException {
+        if (failure.kind() != AgentException.Kind.NOT_FOUND && !failure.is(ErrorCode.TRACKER_UNREACHABLE))
+            return failure;
+        try {
+            String held = agent.history().resolve(reference.toString()).reference();
+            return failure.reworded(
+                    failure.getMessage(),
+                    failure.advice()
+                            .and("; this machine still has " + held
+                                    + ", which get, diff and versions read with --history"));
+        } catch (AgentException notHeld) {
+            return failure;
+        }
     }
 
     /** Like {@link #resolve}, but a tag means its last good version until its rollout is released. */
@@ -217,8 +238,14 @@ public final class ArtifactLookup {
     /** Resolves a reference and fetches its index, waiting for a source until the timeout, or without limit if that is null. */
     public Indexed fetchIndex(Reference reference, @Nullable Long timeoutSeconds)
             throws AgentException, IOException, InterruptedException {
+        return fetchIndex(agent -> resolve(agent, reference), timeoutSeconds);
+    }
+
+    /** The same for a version that is found in another way. */
+    public Indexed fetchIndex(AgentClient.Call<ArtifactVersion> lookup, @Nullable Long timeoutSeconds)
+            throws AgentException, IOException, InterruptedException {
         Indexed indexed = invocation.agent().call(agent -> {
-            ArtifactVersion version = resolve(agent, reference);
+            ArtifactVersion version = lookup.make(agent);
             FetchOptions options = FetchOptions.of(null, timeoutSeconds, null);
             AgentReporter reporter = new AgentReporter(invocation.output());
             return new Indexed(version, Path.of(agent.trees().index(version, options, reporter)));

@@ -26,6 +26,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
 import dev.fileswarm.agent.sharing.download.targets.StreamReaders;
+import dev.fileswarm.agent.sharing.history.store.HistoryStore;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
@@ -120,6 +121,7 @@ public final class OwnAgent {
                 DiskSettings.folders(config, invocation.surroundings().userHome()),
                 DiskSettings.reservedSpace(config),
                 invocation.isJob() ? 0 : size(config, "push-cache-size", CacheBudget.DEFAULT_BYTES),
+                invocation.isJob() ? 0 : size(config, "history-size", HistoryStore.DEFAULT_BYTES),
                 new BucketSettings(invocation.surroundings().environment(), bucketCacheBytes(config)),
                 size(config, "stream-cache-size", StreamReaders.DEFAULT_CACHE_BYTES),
                 "fileswarm " + Program.version());

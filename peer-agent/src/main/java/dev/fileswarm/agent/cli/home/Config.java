@@ -63,6 +63,7 @@ public final class Config {
             "compression",
             "bucket-cache-size",
             "push-cache-size",
+            "history-size",
             "stream-cache-size",
             DiskSettings.GRACE_KEY,
             DiskSettings.RESERVE_KEY,

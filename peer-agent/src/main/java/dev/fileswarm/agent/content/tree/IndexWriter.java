@@ -57,6 +57,20 @@ public final class IndexWriter implements Closeable {
         out.write(bytes);
     }
 
+    /** Adds an entry of another tree. */
+    public void add(TreeEntry entry) throws IOException {
+        switch (entry) {
+            case TreeEntry.Folder folder -> addFolder(folder.path());
+            case TreeEntry.Link link -> addLink(link.path(), link.target());
+            case TreeEntry.File other ->
+                addFile(
+                        other.path(),
+                        other.isExecutable(),
+                        other.sizeBytes(),
+                        other.content().root());
+        }
+    }
+
     /** The size of the body of the files added so far. */
     public long bodySizeBytes() {
         return layout.endOffset();

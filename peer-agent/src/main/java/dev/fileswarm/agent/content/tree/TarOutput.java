@@ -94,6 +94,13 @@ public final class TarOutput extends OutputStream {
         buffered.flush();
     }
 
+    /** Lets a caller that has whole files instead of ranges leave out the padding before the next one. */
+    public void skipToFile() {
+        if (current == null) return;
+        position = current.bodyOffset();
+        spanEnd = current.bodyEnd();
+    }
+
     /** Any thread may call this. */
     public long writtenFiles() {
         return writtenFiles.get();

@@ -85,6 +85,30 @@ public final class TreeIndex implements AutoCloseable {
         return subtree == null ? "" : subtree.root().path();
     }
 
+    /** A file of this view with the path that it has in the whole tree. */
+    public TreeEntry.File outer(TreeEntry.File inner) {
+        return subtree == null
+                ? inner
+                : new TreeEntry.File(
+                        subtree.outer(inner.path()),
+                        inner.isExecutable(),
+                        inner.content(),
+                        inner.bodyOffset(),
+                        inner.number());
+    }
+
+    /** The file of this view that has the content and the path of a file of a whole tree. A single file has every path. */
+    public Optional<TreeEntry.File> findEqual(TreeEntry.File outer) {
+        Optional<TreeEntry> found;
+        if (isSingleFile()) found = subtree == null ? ceiling("") : Optional.of(subtree.inner(subtree.root()));
+        else if (subtree == null) found = find(outer.path());
+        else found = subtree.contains(outer) ? find(subtree.inner(outer).path()) : Optional.empty();
+        return found.flatMap(
+                entry -> entry instanceof TreeEntry.File own && own.content().equals(outer.content())
+                        ? Optional.of(own)
+                        : Optional.empty());
+    }
+
     /** The numbers of the files that are no entries of this view. */
     BitSet filesOutside() {
         BitSet outside = new BitSet();

@@ -46,6 +46,11 @@ public final class TreePaths {
         return path.startsWith(folder) && path.startsWith("/", folder.length());
     }
 
+    /** Whether a path is the root or below it. The empty root is that of the tree. */
+    public static boolean isWithin(String path, String root) {
+        return root.isEmpty() || path.equals(root) || isBelow(path, root);
+    }
+
     /** Quotes untrusted text for a message, escaping the characters that a terminal would act on. */
     public static String quote(String text) {
         StringBuilder quoted = new StringBuilder("\"");

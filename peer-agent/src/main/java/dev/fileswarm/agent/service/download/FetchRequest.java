@@ -6,6 +6,8 @@ import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.LeftFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;
 import java.nio.file.Path;
@@ -49,6 +51,17 @@ public sealed interface FetchRequest {
     /** A whole file with the default options. */
     static FetchRequest whole(ContentId content, Path folder, String fileName) {
         return new File(content.toString(), new FetchTarget(folder, fileName, false), FetchOptions.DEFAULT);
+    }
+
+    /** A path of a version that is not saved anywhere. */
+    static Tree toStream(ArtifactVersion version, String path, FetchOptions options) {
+        TreeRequest tree = TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true)
+                .at(path);
+        return new Tree(
+                version.body(),
+                tree,
+                new FetchTarget(Path.of("/"), new PathReference(version.artifact(), path).name(), false),
+                options);
     }
 
     /** The same, paused after a percentage; null for no pause. */

@@ -1,10 +1,12 @@
 package dev.fileswarm.agent.service.download;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.protocol.name.PeerName;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param name the final name within the folder
  * @param force whether the result replaces what has that name
  * @param umask that of the command; null to leave permissions to the agent's own
+ * @param conflictLabel the user's name in the files that a tree's update sets aside; null if a conflict fails
  */
 @NullMarked
 public record FetchTarget(
-        String folder, String name, boolean force, @Nullable Umask umask) {
+        String folder,
+        String name,
+        boolean force,
+        @Nullable Umask umask,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel) {
     public FetchTarget(Path folder, String name, boolean force) {
-        this(folder.toString(), name, force, null);
+        this(folder.toString(), name, force, null, null);
     }
 
     /** Under a name that another member has chosen, which is refused if it could hide or escape the folder. */
@@ -34,6 +41,15 @@ public record FetchTarget(
     }
 
     FetchTarget withUmask(Umask mask) {
-        return new FetchTarget(folder, name, force, mask);
+        return new FetchTarget(folder, name, force, mask, conflictLabel);
+    }
+
+    public FetchTarget forced() {
+        return new FetchTarget(folder, name, true, umask, null);
+    }
+
+    /** The same for an update that keeps the conflicting files of this user under other names. */
+    public FetchTarget keepingBoth(String user) {
+        return new FetchTarget(folder, name, false, umask, new PeerName(user).value());
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.service.download;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.agent.service.history.Superseded;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param files the number of selected files
  * @param size the sum of their sizes
  * @param unservedFiles how many of the saved files this machine cannot serve by itself; null for none
+ * @param superseded null if no file was replaced or removed
  */
 @NullMarked
 public record TreeReport(
@@ -18,12 +20,18 @@ public record TreeReport(
         String reference,
         long files,
         long size,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long unservedFiles) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long unservedFiles,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Superseded superseded) {
     public TreeReport(String id, String reference, long files, long size) {
-        this(id, reference, files, size, null);
+        this(id, reference, files, size, null, null);
     }
 
     public TreeReport serving(long servedFiles) {
-        return new TreeReport(id, reference, files, size, servedFiles == files ? null : files - servedFiles);
+        return new TreeReport(
+                id, reference, files, size, servedFiles == files ? null : files - servedFiles, superseded);
+    }
+
+    public TreeReport superseding(@Nullable Superseded former) {
+        return new TreeReport(id, reference, files, size, unservedFiles, former);
     }
 }

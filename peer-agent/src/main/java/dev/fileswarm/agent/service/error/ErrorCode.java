@@ -134,6 +134,7 @@ public enum ErrorCode {
     CONTENT_DIFFERS(Kind.INTEGRITY, "`verify` found a difference"),
     UNSAFE_LINK(Kind.INTEGRITY, "The artifact has a link that leaves it"),
     NO_SUCH_CHUNK(Kind.NOT_FOUND, "No such chunk"),
+    NOT_IN_HISTORY(Kind.NOT_FOUND, "The history of this machine lacks the version or file"),
     DOWNLOAD_NOT_FOUND(Kind.NOT_FOUND, "No such download"),
     DOWNLOAD_RUNNING(Kind.FAILED, "The download is still running, or another download has this target"),
     DOWNLOAD_FINISHED(Kind.FAILED, "The download has already finished"),

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.service.error;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
@@ -58,5 +59,23 @@ public final class TreeProblems {
     public static AgentException badPattern(IllegalArgumentException failure) {
         return ErrorCode.BAD_PATTERN.exception(
                 String.valueOf(failure.getMessage()), "patterns have the syntax of .gitignore");
+    }
+
+    /** Fails if the patterns select nothing, or if a link leaves the tree and the receiver has not allowed that. */
+    public static void requireAcceptable(TreeIndex index, PathFilter filter, String reference, boolean outsideLinks)
+            throws AgentException {
+        if (!filter.hasNoPatterns() && !filter.entriesOf(index).iterator().hasNext()) {
+            throw ErrorCode.FILE_NOT_FOUND.exception(
+                    "the patterns select nothing in " + reference,
+                    Advice.ofCommand("ls").and(" lists the files of an artifact"));
+        }
+        Optional<TreeEntry.Link> outside = outsideLinks ? Optional.empty() : index.firstOutsideLink();
+        if (outside.isPresent()) {
+            throw ErrorCode.UNSAFE_LINK.exception(
+                    reference + " is refused: the link "
+                            + TreePaths.quote(outside.get().path()) + " points to "
+                            + TreePaths.quote(outside.get().target()) + ", which is outside the tree",
+                    "if you trust the owner, add --outside-links");
+        }
     }
 }

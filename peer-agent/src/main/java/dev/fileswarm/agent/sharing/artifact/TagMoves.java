@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.artifact;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PublishedVersion;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
@@ -93,15 +94,39 @@ public final class TagMoves {
         });
     }
 
+    /** The version that {@link #tag} would move a tag to. Fails unless this peer may do that. */
+    public ArtifactVersion targetOf(Reference reference) throws AgentException, IOException {
+        Reference source = calls.withOwner(reference);
+        return calls.explaining(source, () -> {
+            WriteAccess artifact = access(source);
+            return ArtifactVersion.of(resolver.target(artifact.owner(), artifact.name(), source.selector()));
+        });
+    }
+
+    /** The version that {@link #rollBack} would move a tag to. */
+    public Reference rollbackTarget(Reference artifact, Reference.Tag tag, Strategy strategy, boolean further)
+            throws AgentException, IOException {
+        Reference reference = calls.withOwner(artifact).withSelector(tag);
+        return calls.explaining(
+                reference,
+                () -> reference.withSelector(rollbackTarget(
+                        resolver.move(calls.ownerOf(reference), reference.name(), tag), strategy, further)));
+    }
+
+    private Reference.Version rollbackTarget(SignedTag current, Strategy strategy, boolean further)
+            throws AgentException, IOException {
+        return !further && changesBatchOfRollback(current, strategy)
+                ? new Reference.Version(current.version().number())
+                : goodVersions.rollbackTarget(current, further);
+    }
+
     /** Moves a tag back to its last good version, in batches of the same size. With {@code further}, also after a rollback. */
     public TagChange rollBack(Reference artifact, Reference.Tag tag, Strategy strategy, boolean further)
             throws AgentException, IOException {
         Reference reference = calls.withOwner(artifact).withSelector(tag);
         return calls.change(reference, () -> {
             SignedTag current = resolver.move(calls.ownerOf(reference), reference.name(), tag);
-            Reference.Version target = !further && changesBatchOfRollback(current, strategy)
-                    ? new Reference.Version(current.version().number())
-                    : goodVersions.rollbackTarget(current, further);
+            Reference.Version target = rollbackTarget(current, strategy, further);
             requireWritable(new PushTarget(reference.owner(), reference.name(), tag, strategy));
             return move(
                     reference.withSelector(target),

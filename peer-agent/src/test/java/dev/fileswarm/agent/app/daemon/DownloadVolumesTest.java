@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class DownloadVolumesTest extends ProviderAndAgent {
     private FetchRequest request(Path target, List<Integer> chunks) {
         FetchTarget destination = new FetchTarget(
-                target.getParent().toString(), target.getFileName().toString(), false, new Umask(0077));
+                target.getParent().toString(), target.getFileName().toString(), false, new Umask(0077), null);
         FetchOptions options = FetchOptions.givingUpAfter(20);
         return chunks == null
                 ? new FetchRequest.File(wanted.content(), destination, options)

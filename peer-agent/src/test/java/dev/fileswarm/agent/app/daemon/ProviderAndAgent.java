@@ -16,6 +16,7 @@ import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.subscription.FolderSettings;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
+import dev.fileswarm.agent.sharing.history.store.HistoryStore;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
@@ -97,6 +98,7 @@ abstract class ProviderAndAgent {
                 FolderSettings.DEFAULT,
                 DiskReserve.Size.NONE,
                 CacheBudget.DEFAULT_BYTES,
+                HistoryStore.DEFAULT_BYTES,
                 new BucketSettings(
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),

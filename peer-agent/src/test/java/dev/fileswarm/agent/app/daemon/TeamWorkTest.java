@@ -5,8 +5,10 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.Seeds;
+import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -22,16 +24,20 @@ import dev.fileswarm.agent.sharing.tree.work.KnownVersion;
 import dev.fileswarm.agent.sharing.tree.work.Part;
 import dev.fileswarm.agent.sharing.tree.work.WorkingCopies;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +66,7 @@ class TeamWorkTest {
     private Random random;
     private ArtifactVersion latest;
     private Colleague publisher;
+    private List<Colleague> team;
 
     @BeforeEach
     void start() throws IOException {
@@ -75,12 +82,13 @@ class TeamWorkTest {
     @Seeds(25)
     void no_edit_is_lost_no_success_is_false_and_nothing_leaks(long seed) throws Exception {
         random = new Random(seed);
-        List<Colleague> team = List.of(new Colleague("anna"), new Colleague("ben"), new Colleague("cleo"));
+        team = List.of(new Colleague("anna"), new Colleague("ben"), new Colleague("cleo"));
         try {
             team.getFirst().createArtifact();
             team.get(1).get("", false);
             team.get(2).get("train/", false);
             for (int step = 0; step < STEPS; step++) pick(team).act();
+            for (Colleague writer : team.subList(0, 2)) writer.assertHistoryIsComplete();
         } catch (AssertionError | Exception e) {
             throw new AssertionError("seed " + seed + ", after " + String.join("; ", history), e);
         }
@@ -101,6 +109,11 @@ class TeamWorkTest {
         private final List<String> said = new CopyOnWriteArrayList<>();
         private Path folder;
 
+        /** The files of the versions that this folder has had whole, and the texts that updates have overwritten. */
+        private final Map<ArtifactVersion, Map<String, String>> held = new HashMap<>();
+
+        private final Set<String> discarded = new HashSet<>();
+
         Colleague(String name) throws Exception {
             this.name = name;
             this.folder = root.resolve(name + "-folder");
@@ -120,7 +133,7 @@ class TeamWorkTest {
             int choice = random.nextInt(100);
             if (choice < 34) edit();
             else if (choice < 54 && isWriter) push(random.nextBoolean());
-            else if (choice < 60 && isWriter) restoreBackup();
+            else if (choice < 57 && isWriter) restoreBackup();
             else if (choice < 86) get(pick(List.of("", "", "train/", "test/", "train/deep/")), random.nextInt(5) == 0);
             else if (choice < 90) move();
             else if (choice < 94) pushWithoutName();
@@ -143,15 +156,19 @@ class TeamWorkTest {
 
         /** Replaces the folder by a copy from before an update. A conditional push must then not undo that update. */
         private void restoreBackup() throws Exception {
-            Map<String, String> before = disk();
-            if (publisher == this || !before.equals(expected.base)) return;
+            Colleague other = team.get(1 - team.indexOf(this));
+            get("", true);
+            other.get("", true);
+            Map<String, String> before = other.disk();
+            other.write(pick(TeamModel.PATHS), "text %04d".formatted(history.size()));
+            model.edited(before, other.disk());
+            other.push(false);
             Path backup = root.resolve("backup-" + history.size());
             assertThat(new ProcessBuilder("cp", pick(List.of("-a", "-r")), folder.toString(), backup.toString())
                             .start()
                             .waitFor())
                     .isZero();
-            get("", false);
-            if (disk().equals(before)) return;
+            get("", true);
             log("restores a backup");
             Path updated = Files.move(folder, root.resolve("updated-" + history.size()));
             Files.move(backup, folder);
@@ -185,9 +202,33 @@ class TeamWorkTest {
                 model.refusedUpdate(expected, asked, before, e.getMessage());
                 return;
             }
+            if (part.isEmpty()) held.put(latest, model.latest());
+            for (String path : before.keySet()) {
+                if (TeamModel.differ(before, disk(), path)) discarded.add(before.get(path));
+            }
             if (force) model.overwritten(expected, asked, before, disk());
             else model.updated(expected, asked, before, disk(), said.toString());
             assertEditsAreCounted();
+        }
+
+        void assertHistoryIsComplete() throws Exception {
+            HistoryService kept = agents.agent(name).history();
+            for (Map.Entry<ArtifactVersion, Map<String, String>> version : held.entrySet()) {
+                log("restores v" + version.getKey().number());
+                folder = root.resolve("restored-" + history.size());
+                kept.restore(TreeAgents.request(version.getKey(), folder), NOBODY);
+                assertThat(disk()).isEqualTo(version.getValue());
+            }
+            for (String text : discarded) {
+                ByteArrayOutputStream out = new ByteArrayOutputStream();
+                kept.stream(
+                        FetchRequest.whole(
+                                new StreamHasher().hash(Files.writeString(root.resolve("sample"), text)),
+                                root,
+                                "unsaved"),
+                        out);
+                assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(text);
+            }
         }
 
         private void assertEditsAreCounted() throws Exception {
@@ -228,6 +269,7 @@ class TeamWorkTest {
         private void pushed() throws Exception {
             model.pushed(expected, disk(), said.toString());
             latest = trees().resolve(ARTIFACT).version();
+            held.put(latest, model.latest());
             publisher = this;
             history.add("v" + latest.number());
             assertThat(latest.scope().isPrivate()).isTrue();

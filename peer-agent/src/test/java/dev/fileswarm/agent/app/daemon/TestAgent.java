@@ -8,6 +8,7 @@ import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
 import dev.fileswarm.agent.service.subscription.FolderSettings;
 import dev.fileswarm.agent.sharing.bucket.BucketSettings;
+import dev.fileswarm.agent.sharing.history.store.HistoryStore;
 import dev.fileswarm.agent.sharing.offer.SessionKeeper;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.tree.share.CacheBudget;
@@ -70,6 +71,7 @@ final class TestAgent implements AutoCloseable {
                 FolderSettings.DEFAULT,
                 DiskReserve.Size.NONE,
                 pushCacheBytes,
+                HistoryStore.DEFAULT_BYTES,
                 new BucketSettings(
                         Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
                         BucketSettings.MIN_CACHE_BYTES),

@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.service.HistoryService;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
+import dev.fileswarm.agent.service.history.DeletedFile;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,5 +151,22 @@ class WatchHoldsTest extends WatchFixture {
 
         await().until(() -> status().state() == State.CURRENT);
         assertThat(download(DOCS).resolve("a.txt")).hasContent("yyyyy");
+    }
+
+    @Test
+    void a_deleted_file_outlives_the_versions_that_the_watch_prunes() throws Exception {
+        watch(2);
+        Folders.deleteRecursively(Files.move(docs.resolve("sub"), folder.resolve("trash")));
+        for (int number = 2; number <= 8; number++) {
+            awaitVersion(number, State.CURRENT);
+            write("a.txt", "save " + number);
+        }
+        await().until(() -> !served().contains(1L));
+        HistoryService history = agents.agent("anna").history();
+        FolderStatus copy = anna().foldersAt(docs.toString()).getFirst();
+
+        assertThat(history.deletedFiles(copy)).extracting(DeletedFile::path).containsExactly("sub/b.txt");
+        history.restoreDeleted(copy, List.of("sub/b.txt"), NOBODY);
+        assertThat(docs.resolve("sub/b.txt")).hasContent("bee");
     }
 }

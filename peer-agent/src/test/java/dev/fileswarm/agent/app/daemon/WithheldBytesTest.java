@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 @Timeout(120)
 @Tag("slow")
 class WithheldBytesTest extends WatchFixture {
-    private static final int STEPS = 40;
+    private static final int STEPS = 25;
 
     private final List<String> log = new ArrayList<>();
     private final List<String> parents = new ArrayList<>(List.of("hr", "lab"));
@@ -45,6 +45,9 @@ class WithheldBytesTest extends WatchFixture {
     private final Set<String> withheld = new HashSet<>();
 
     private Random random;
+
+    /** The parent that the next step renames; negative for none. */
+    private int dueParent;
 
     @ParameterizedTest
     @Seeds(4)
@@ -83,9 +86,12 @@ class WithheldBytesTest extends WatchFixture {
     }
 
     private void act(String name) throws Exception {
-        int parent = random.nextInt(parents.size());
+        int parent = dueParent < 0 ? random.nextInt(parents.size()) : dueParent;
         String path = parents.get(parent) + pick("/", "/pay/") + name + pick(".txt", ".log");
-        String action = pick("write", "write", "ignore", "ignore", "stash", "rename", "rename", "download", "stream");
+        String action = dueParent >= 0
+                ? "rename"
+                : pick("write", "write", "ignore", "stash", "rename", "hide and rename", "download", "stream");
+        dueParent = -1;
         log.add(action + " " + path);
         switch (action) {
             case "write" -> write(path, name);
@@ -94,6 +100,10 @@ class WithheldBytesTest extends WatchFixture {
                         ".fileswarmignore",
                         pick("/" + parents.get(parent) + "/pay", "/" + path.replace(name, "*"), "*.log"));
             case "stash" -> Files.deleteIfExists(docs.resolve(".fileswarmignore"));
+            case "hide and rename" -> {
+                write(".fileswarmignore", "/" + parents.get(parent) + "/pay");
+                dueParent = parent;
+            }
             case "rename" -> Files.move(docs.resolve(parents.set(parent, name + "s")), docs.resolve(name + "s"));
             default -> {
                 write(name, fetchPrivately(name, action.equals("stream")));

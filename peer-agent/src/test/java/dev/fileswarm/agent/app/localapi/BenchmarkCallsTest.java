@@ -46,6 +46,6 @@ class BenchmarkCallsTest {
                 .readValue(BENCHMARKS.resolve("fetch-request.json"));
 
         assertThat(request)
-                .isEqualTo(new FetchRequest.File("", new FetchTarget("", "", false, null), FetchOptions.DEFAULT));
+                .isEqualTo(new FetchRequest.File("", new FetchTarget("", "", false, null, null), FetchOptions.DEFAULT));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
+import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.SharedHome;
@@ -9,10 +10,12 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.history.HistoryUsage;
 import dev.fileswarm.agent.sharing.tree.share.StoredTrees;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -48,9 +51,26 @@ public final class StatusCommand extends Command {
         SubscriptionHealth.of(agent()).warnings(output()).forEach(output()::warn);
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
+        printHistory(agent.get(), fields);
         fields.putAll(WatchReport.of(invocation()).print(output()));
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    /** A pipe gets no new line on stdout. */
+    private void printHistory(AgentService agent, Map<String, Object> fields) throws IOException {
+        HistoryUsage usage;
+        try {
+            usage = agent.history().usage();
+        } catch (AgentException | AgentEndedException | ConnectException e) {
+            return; // it is of an earlier release, or has just ended
+        }
+        fields.put("history", RecordFields.of(usage));
+        if (usage.since() == null || output().isJson()) return;
+        String line = "history: " + Sizes.of(usage.bytes()) + " of " + Sizes.of(usage.budgetBytes()) + ", back to "
+                + Times.local(usage.since().toString());
+        if (output().isForPerson()) output().line(line);
+        else output().note(line);
     }
 
     /** Scripts rely on the line without them. */

@@ -50,10 +50,12 @@ import tools.jackson.databind.json.JsonMapper;
 @CommandLine.Command(
         name = "get",
         aliases = "pull",
-        description = "Download files or artifacts",
+        description = "Download files or artifacts, or restore earlier ones",
         footer = {
             "",
             "Downloads from all machines that have the data and verifies every chunk. If no machine has it, get waits for one. Run the same command again to resume an interrupted download. A folder that holds another version of the artifact is updated in place.",
+            "",
+            "This machine keeps the files that pushes and updates replace or delete. To get one back, find its version with \"fileswarm versions OWNER/NAME/PATH\".",
             "",
             "Examples:",
             "  fileswarm get big.iso",
@@ -61,6 +63,7 @@ import tools.jackson.databind.json.JsonMapper;
             "  fileswarm get anna/model --released --into /srv --seed",
             "  fileswarm get anna/model:v3 --include '*.json'",
             "  fileswarm get anna/docs/protocols/blot.md",
+            "  fileswarm get anna/paper:v3/draft.md --into paper --force",
             "  fileswarm get 3f2a91c0 -o ~/Downloads/copy.iso",
             "  fileswarm get film.mkv --chunks 0,2,5-9",
             "  fileswarm get big.iso --from alice",
@@ -68,7 +71,9 @@ import tools.jackson.databind.json.JsonMapper;
             "  fileswarm get big.iso --background",
             "  fileswarm get logs.tar -o - | tar x"
         })
-@OptionGroup(title = "Choose what to download", options = "--include --exclude --released --chunks --outside-links")
+@OptionGroup(
+        title = "Choose what to download",
+        options = "--include --exclude --released --history --chunks --outside-links")
 @OptionGroup(
         title = "Control the transfer",
         options = "--from --reuse --give-up-after --confirm-at --transport --limit-up --limit-down")
@@ -173,7 +178,8 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         requireCompatibleOptions();
         limits.requireSense();
         Destination destination = Destination.of(surroundings(), into, outputPath);
-        GetQueue.Transfer transfer = prepared(destination);
+        GetQueue.Transfer transfer = new ConflictChoice(
+                invocation(), prepared(destination), options.keepBoth, /* mayAsk= */ !dryRun && !background);
         if (operands.size() > 1) requireFitForSeveral(destination);
         limits.requireNoAgent(agent());
         try {
@@ -194,6 +200,12 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         refuseIf(isStdout && (dryRun || !options.reuse.isEmpty()), "-o -", dryRun ? "--dry-run" : "--reuse");
         refuseIf(dryRun && (background || seed), "--dry-run", seed ? "--seed" : "--background");
         refuseIf(background && confirmAt != null, "--background", "--confirm-at");
+        refuseIf(options.keepBoth && (options.force || isStdout), "--keep-both", isStdout ? "-o -" : "--force");
+        if (!options.history) return;
+        refuseIf(background || seed, "--history", seed ? "--seed" : "--background");
+        refuseIf(dryRun || confirmAt != null, "--history", dryRun ? "--dry-run" : "--confirm-at");
+        refuseIf(options.from != null || options.released, "--history", options.released ? "--released" : "--from");
+        refuseIf(options.chunks != null, "--history", "--chunks");
     }
 
     private void requireFitForSeveral(Destination destination) {
@@ -232,7 +244,8 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         runThroughAgent(queue);
         if (resolved.isBatch()) queue.noteUnsaved();
 
-        if (!results.isEmpty() && !background && !dryRun && !destination.isStdout()) output().note(seeding(results));
+        if (!results.isEmpty() && !background && !dryRun && !destination.isStdout() && !options.history)
+            output().note(seeding(results));
         failures.endIfAny();
         if (!resolved.isBatch()) results.getFirst().print(output());
         output().result(
@@ -312,7 +325,9 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
     private GetQueue.Transfer transfer(Destination destination) {
         if (background) return (agent, request, _) -> start(agent, request);
         if (destination.isStdout())
-            return new StdoutTransfer(this, verbose || !surroundings().errIsTerminal());
+            return new StdoutTransfer(this, verbose || !surroundings().errIsTerminal(), options.history);
+        if (options.history)
+            return (agent, request, listener) -> saved(request, agent.history().restore(request, listener));
         if (confirmAt == null) return (agent, request, listener) -> saved(request, agent.fetch(request, listener));
         int percent = ConfirmedFetch.percent(confirmAt);
         return (agent, request, listener) ->

@@ -42,6 +42,12 @@ final class GetOptions {
     @Option(names = "--force", description = "Overwrite an existing file, or your changes to an artifact's files.")
     boolean force;
 
+    @Option(names = "--keep-both", description = "In a conflict, keep your file under another name.")
+    boolean keepBoth;
+
+    @Option(names = "--history", description = "Restore from this machine's history, without the tracker.")
+    boolean history;
+
     @Option(names = "--released", description = "For a tag, take the last good version until a new one is released.")
     boolean released;
 

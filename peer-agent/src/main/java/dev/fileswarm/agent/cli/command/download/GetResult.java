@@ -5,6 +5,8 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.history.Superseded;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +29,9 @@ interface GetResult {
     record Saved(String shownPath, FetchReport report, boolean verbose) implements GetResult {
         @Override
         public void print(Output output) {
+            Superseded superseded = report.tree() == null ? null : report.tree().superseded();
+            if (superseded != null && !output.isJson())
+                SupersededNotes.print(output, superseded, Path.of(report.file()));
             if (output.isForPerson() && !verbose) FetchLines.printSummary(output, shownPath, report);
             else printDetails(output);
         }

@@ -12,12 +12,14 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.history.PathRevision;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
@@ -36,12 +38,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the operands of {@code get}: names, ids, patterns and artifacts. */
 @NullMarked
 final class Operands {
+    private static final Pattern CONTENT_ID = Pattern.compile("[0-9a-f]{8,64}|[0-9a-f]{64}-[0-9]+");
+
     private final Invocation invocation;
     private final GetOptions options;
     private final Destination destination;
@@ -97,6 +102,10 @@ final class Operands {
 
     /** A file may have wildcards in its name, so an exact name comes before a pattern. */
     private void add(String text) throws IOException, AgentException {
+        if (options.history) {
+            addFromHistory(text);
+            return;
+        }
         Optional<PathReference> inside = PathReference.tryParse(text);
         if (inside.isPresent()) {
             addArtifact(text, inside.get());
@@ -117,6 +126,27 @@ final class Operands {
             case ArtifactLookup.Meaning.Artifact(Reference reference) ->
                 addArtifact(text, PathReference.ofRoot(reference));
         }
+    }
+
+    private void addFromHistory(String text) {
+        if (CONTENT_ID.matcher(text).matches()) {
+            wanted.add(agent -> {
+                PathRevision kept = agent.history().findFile(text);
+                String name = destination.name() != null || destination.isStdout()
+                        ? Objects.requireNonNullElse(destination.name(), text)
+                        : requireSafe(TreePaths.name(kept.path()));
+                return options.request(
+                        ContentId.parse(Objects.requireNonNull(kept.content())),
+                        destination.locate(name, destination.name() != null));
+            });
+            return;
+        }
+        PathReference source = ArtifactLookup.parseWithPath(text);
+        Path target =
+                destination.locate(Objects.requireNonNullElse(destination.name(), source.name()), /* isTyped= */ true);
+        wanted.add(new Wanted.Artifact(
+                agent -> agent.history().resolve(source.version().toString()),
+                version -> options.request(source, version, target)));
     }
 
     private ContentResolver.Found find(String text) throws IOException {
@@ -205,6 +235,10 @@ final class Operands {
                     "--include and --exclude apply to artifacts, but " + text + " is an offered file",
                     "leave them out");
         }
+        if (options.keepBoth)
+            throw CommandFailure.usage(
+                    "--keep-both applies to artifacts, but " + text + " is an offered file",
+                    "choose another name with -o NAME");
         if (options.released) {
             throw CommandFailure.usage(
                     "--released applies to artifacts, but " + text + " is an offered file",

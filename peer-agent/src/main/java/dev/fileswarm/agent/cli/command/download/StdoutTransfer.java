@@ -16,13 +16,15 @@ import org.jspecify.annotations.NullMarked;
 final class StdoutTransfer implements GetQueue.Transfer {
     private final Command command;
     private final boolean verbose;
+    private final boolean isFromHistory;
 
     /** Outlives an agent that ends in the middle of a download, so that no byte is written twice. */
     private StandardOutput out;
 
-    StdoutTransfer(Command command, boolean verbose) {
+    StdoutTransfer(Command command, boolean verbose, boolean isFromHistory) {
         this.command = command;
         this.verbose = verbose;
+        this.isFromHistory = isFromHistory;
         this.out = new StandardOutput(command.surroundings().out());
     }
 
@@ -31,7 +33,8 @@ final class StdoutTransfer implements GetQueue.Transfer {
             throws IOException, AgentException, InterruptedException {
         out.beginAnew();
         try {
-            FetchReport report = agent.stream(request, out, listener);
+            FetchReport report =
+                    isFromHistory ? agent.history().stream(request, out) : agent.stream(request, out, listener);
             out.flush();
             nextFile();
             return new GetResult.Streamed(request.fileName(), report, verbose);

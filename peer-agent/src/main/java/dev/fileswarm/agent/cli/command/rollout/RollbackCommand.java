@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.rollout;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Parameters;
             "Machines that have kept it download nothing. The rollback keeps the batch size of",
             "the rollout that it ends; --batch 100%% switches all machines at once, also in a",
             "rollback that is already running.",
+            "A version that no machine serves is rebuilt from this machine's history.",
             "",
             "Examples:",
             "  fileswarm rollback model --wait",
@@ -59,7 +61,9 @@ public final class RollbackCommand extends Command {
         Goal goal = waiting.goal().needingSource();
         RolloutRequest request =
                 new RolloutRequest(reference.toString(), tag.name(), strategy.strategy(/* soakSeconds= */ 0));
-        TagChange change = agent().start().trees().rollBack(request, further);
+        AgentService agent = agent().start();
+        TagMoves.provideSource(invocation(), agent, agent.trees().rollbackTarget(request, further));
+        TagChange change = agent.trees().rollBack(request, further);
         Map<String, @Nullable Object> fields = TagMoves.announce(invocation(), "rolling back to", change, tag, goal);
         fields.putAll(RolloutWatch.await(invocation(), RolloutId.of(change.version(), tag, change.counter()), goal));
         output().result(fields);

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.command.CommandGroup;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
@@ -97,7 +98,10 @@ public final class RolloutCommand extends CommandGroup {
             }
             String tag = Objects.requireNonNullElse(movedTag, Reference.Tag.LATEST.name());
             RolloutRequest request = new RolloutRequest(version.toString(), tag, options.strategy());
-            TagChange change = agent().start().trees().startRollout(request, allowEmpty);
+            AgentService agent = agent().start();
+            agent.trees().checkRollout(request);
+            TagMoves.provideSource(invocation(), agent, request.reference());
+            TagChange change = agent.trees().startRollout(request, allowEmpty);
             RolloutId id = RolloutId.of(change.version(), new Reference.Tag(tag), change.counter());
             Map<String, @Nullable Object> fields =
                     TagMoves.announce(invocation(), "rolling out", change, id.tag(), goal);

@@ -4,10 +4,16 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.WatchReport;
+import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.TagChange;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.history.Revival;
 import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -34,6 +40,34 @@ public final class TagMoves {
     /** The move of a tag of the artifact that the user has named. */
     static Effect effectOn(String reference) {
         return Effect.shownBy("the tag has moved", "versions", reference.replaceFirst(":.*", ""));
+    }
+
+    /** Makes sure that a version has a source before a tag moves to it, or asks a person. Returns whether this machine has become that source. */
+    public static boolean provideSource(Invocation invocation, AgentService agent, String reference)
+            throws AgentException, IOException, InterruptedException {
+        Revival revival = agent.history().revive(reference, event -> {
+            if (!invocation.output().isJson()) new AgentReporter(invocation.output()).on(event);
+        });
+        invocation.output().progress("");
+        ArtifactVersion version = revival.version();
+        if (revival.outcome() == Revival.Outcome.REBUILT)
+            invocation
+                    .output()
+                    .note("rebuilt " + version.reference()
+                            + " from this machine's history, and serving it as a snapshot");
+        if (revival.outcome() == Revival.Outcome.UNAVAILABLE) {
+            invocation
+                    .output()
+                    .note(version.reference() + " has no source, and this machine cannot rebuild it; "
+                            + version.pushedBy() + " has pushed it, and may have it in history");
+            Confirmation confirmation = new Confirmation(invocation);
+            if (confirmation.isInteractive() && !confirmation.ask("Move the tag anyway?"))
+                throw new CommandFailure(
+                        ErrorCode.NOT_CONFIRMED,
+                        "the tag has not moved",
+                        "run this command on a machine that has had the version, or choose another");
+        }
+        return revival.outcome() == Revival.Outcome.REBUILT;
     }
 
     /** Warns if the version has no source or supersedes an unreleased one, and returns the fields of the JSON result. */

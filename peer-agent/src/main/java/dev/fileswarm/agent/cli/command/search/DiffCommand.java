@@ -1,24 +1,36 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.cli.values.Seconds;
+import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeDiff;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PathReference;
+import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -33,10 +45,11 @@ import picocli.CommandLine.Parameters;
         description = "List the files that were added, changed or removed between two versions",
         footer = {
             "",
-            "Downloads only the two indexes. To compare a local folder with a version, use verify.",
+            "Without --patch, downloads only the two indexes. OWNER/NAME:VERSION/PATH compares one path. To compare a local folder with a version, use verify.",
             "",
             "Examples:",
             "  fileswarm diff anna/model:v6 anna/model:v7",
+            "  fileswarm diff --patch anna/paper:v3/draft.md anna/paper",
             "  fileswarm diff model:stable model --include '*.json'"
         })
 public final class DiffCommand extends Command {
@@ -48,6 +61,12 @@ public final class DiffCommand extends Command {
 
     @Parameters(index = "1", paramLabel = "NEW", description = "The version to compare to; may be of another artifact.")
     String newReference = "";
+
+    @Option(names = "--patch", description = "Show the changed lines of text files, as git apply takes them.")
+    boolean patch;
+
+    @Option(names = "--history", description = "Read from this machine's history, without the tracker.")
+    boolean history;
 
     @Mixin
     PathPatterns patterns = new PathPatterns();
@@ -63,31 +82,80 @@ public final class DiffCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         PathFilter filter = patterns.filter();
-        Reference from = ArtifactLookup.parse(oldReference);
-        Reference to = ArtifactLookup.parse(newReference);
-        ArtifactLookup lookup = new ArtifactLookup(invocation());
-        ArtifactLookup.Indexed before = lookup.fetchIndex(from, giveUpAfter);
+        PathReference from = ArtifactLookup.parseWithPath(oldReference);
+        PathReference to = ArtifactLookup.parseWithPath(newReference);
+        String typed = from.path().isEmpty() ? to.path() : from.path();
+        if (!to.path().isEmpty() && !to.path().equals(typed))
+            throw CommandFailure.usage("the two versions have different paths", "name the same path, or only one");
+        ArtifactLookup.Indexed before = fetchIndex(from.version());
         // Opened before the second fetch, which may evict it from the agent's cache.
         try (TreeIndex oldIndex = TreeIndex.open(before.indexFile())) {
-            ArtifactLookup.Indexed after = lookup.fetchIndex(to, giveUpAfter);
+            ArtifactLookup.Indexed after = fetchIndex(to.version());
             try (TreeIndex newIndex = TreeIndex.open(after.indexFile())) {
-                summarize(before.version(), after.version(), printChanges(oldIndex, newIndex, filter));
+                String path = typed.isEmpty()
+                        ? ""
+                        : oldIndex.findTyped(typed)
+                                .or(() -> newIndex.findTyped(typed))
+                                .orElseThrow(() -> new CommandFailure(
+                                        ErrorCode.FILE_NOT_FOUND,
+                                        "neither version has " + TreePaths.quote(typed),
+                                        Advice.of("see what they have: ")
+                                                .command("ls " + after.version().reference())))
+                                .path();
+                Iterator<TreeDiff.Change> changes = StreamSupport.stream(
+                                TreeDiff.between(oldIndex, newIndex).spliterator(), false)
+                        .filter(change ->
+                                TreePaths.isWithin(change.entry().path(), path) && filter.selects(change.entry()))
+                        .iterator();
+                summarize(before.version(), after.version(), printChanges(changes, before.version(), after.version()));
             }
         }
         return ExitStatus.OK;
     }
 
+    private ArtifactLookup.Indexed fetchIndex(Reference version)
+            throws AgentException, IOException, InterruptedException {
+        ArtifactLookup lookup = new ArtifactLookup(invocation());
+        return history
+                ? lookup.fetchIndex(agent -> agent.history().resolve(version.toString()), giveUpAfter)
+                : lookup.fetchIndex(version, giveUpAfter);
+    }
+
     /** Returns how many changes of each kind were printed. */
-    private Map<TreeDiff.Kind, Long> printChanges(TreeIndex before, TreeIndex after, PathFilter filter) {
+    private Map<TreeDiff.Kind, Long> printChanges(
+            Iterator<TreeDiff.Change> changes, ArtifactVersion before, ArtifactVersion after)
+            throws AgentException, IOException, InterruptedException {
         Map<TreeDiff.Kind, Long> counts = new EnumMap<>(TreeDiff.Kind.class);
         for (TreeDiff.Kind kind : TreeDiff.Kind.values()) counts.put(kind, 0L);
-        for (TreeDiff.Change change : TreeDiff.between(before, after)) {
-            if (!filter.selects(change.entry())) continue;
+        Deque<TreeDiff.Change> unpatched = new ArrayDeque<>();
+        changes.forEachRemaining(change -> {
             counts.merge(change.kind(), 1L, Long::sum);
-            if (output().isJson()) output().event("change", fields(change));
+            if (patch) unpatched.add(change);
+            else if (output().isJson()) output().event("change", fields(change));
             else output().line(line(change));
-        }
-        return counts;
+        });
+        if (unpatched.isEmpty()) return counts;
+        return agent().call(agent -> {
+            PatchPrinter printer =
+                    new PatchPrinter(invocation(), agent, FetchOptions.of(null, giveUpAfter, null), history);
+            for (; !unpatched.isEmpty(); unpatched.removeFirst())
+                printPatch(printer, unpatched.getFirst(), before, after);
+            return counts;
+        });
+    }
+
+    private void printPatch(PatchPrinter printer, TreeDiff.Change change, ArtifactVersion before, ArtifactVersion after)
+            throws AgentException, IOException, InterruptedException {
+        EntryPair pair = change.kind() == TreeDiff.Kind.REMOVED
+                ? new EntryPair(change.entry(), null)
+                : new EntryPair(change.previous(), change.entry());
+        Optional<String> text = printer.patchOf(pair, before, after);
+        Map<String, Object> fields = fields(change);
+        text.ifPresent(found -> fields.put("patch", found));
+        if (output().isJson()) output().event("change", fields);
+        else
+            printer.print(text.orElseGet(() -> "# binary or large file " + word(change.kind()) + ": "
+                    + TreePaths.quote(change.entry().path()) + "\n"));
     }
 
     private static String line(TreeDiff.Change change) {

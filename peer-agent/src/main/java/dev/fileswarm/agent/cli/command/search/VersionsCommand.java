@@ -1,19 +1,28 @@
 package dev.fileswarm.agent.cli.command.search;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.history.HeldVersion;
 import dev.fileswarm.agent.tracker.artifact.Archive;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -23,18 +32,23 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @CommandLine.Command(
         name = "versions",
-        description = "List the versions of an artifact and their tags, newest first",
+        description = "List the versions of an artifact, or the history of a file or folder",
         footer = {
             "",
             "BY is the owner or writer who pushed the version. COPIES is the number of online",
             "machines that hold all of it. The versions in each archive follow the table.",
             "",
+            "With a path, it lists the versions that changed it, and the edits that --force discarded, from this machine's history. The path may have been deleted.",
+            "",
             "Examples:",
             "  fileswarm versions anna/model",
+            "  fileswarm versions anna/paper/draft.md",
             "  fileswarm versions model --limit 5 --json"
         })
 public final class VersionsCommand extends Command {
-    @Parameters(index = "0", paramLabel = "REF", description = "An artifact: [OWNER/]NAME.")
+    private static final int MAX_NOTED = 20;
+
+    @Parameters(index = "0", paramLabel = "REF", description = "[OWNER/]NAME, or OWNER/NAME/PATH.")
     String name = "";
 
     @Option(
@@ -44,7 +58,17 @@ public final class VersionsCommand extends Command {
             description = "Show at most N versions (default: ${DEFAULT-VALUE}).")
     int limit;
 
-    private record Listing(List<ArtifactVersion> versions, List<ArtifactTag> tags) {
+    @Option(names = "--history", description = "List what this machine's history has, without the tracker.")
+    boolean history;
+
+    private record Listing(List<ArtifactVersion> versions, List<ArtifactTag> tags, List<HeldVersion> held) {
+        boolean isRestorable(ArtifactVersion version) {
+            return held.stream()
+                    .anyMatch(one -> one.restorable()
+                            && one.version().number() == version.number()
+                            && one.version().tree().equals(version.tree()));
+        }
+
         List<String> tagsOf(ArtifactVersion version) {
             return tags.stream()
                     .filter(tag -> tag.version() == version.number())
@@ -56,10 +80,17 @@ public final class VersionsCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (limit < 1) throw CommandFailure.usage("invalid --limit " + limit, "use a number from 1");
-        String reference = ArtifactLookup.parse(name).toString();
-        int oneMore = Math.clamp(limit + 1L, 1, Integer.MAX_VALUE);
-        Listing listing = agent().call(agent -> new Listing(
-                agent.trees().versions(reference, oneMore), agent.trees().tags(reference)));
+        PathReference source = ArtifactLookup.parseWithPath(name);
+        if (history || PathReference.tryParse(name).isPresent()) {
+            RevisionRows.print(
+                    output(),
+                    source.path(),
+                    agent().call(agent ->
+                            agent.history().revisions(source.version().toString(), source.path())),
+                    limit);
+            return ExitStatus.OK;
+        }
+        Listing listing = agent().call(agent -> list(agent, source.version()));
         List<ArtifactVersion> versions = listing.versions();
         List<Archive> archives = versions.isEmpty() ? List.of() : archivesOf(versions.getFirst());
         Table table = new Table(
@@ -68,6 +99,7 @@ public final class VersionsCommand extends Command {
         versions.stream().limit(limit).forEach(version -> {
             List<String> tags = listing.tagsOf(version);
             Map<String, Object> details = new LinkedHashMap<>(Map.of("tags", tags, "pushedBy", version.pushedBy()));
+            if (hasNoCopy(version)) details.put("restorable", listing.isRestorable(version));
             if (!archives.isEmpty())
                 details.put(
                         "archivedOn",
@@ -85,10 +117,54 @@ public final class VersionsCommand extends Command {
         });
         table.print("no versions");
         archives.forEach(archive -> noteArchived(archive, versions));
+        noteGaps(listing);
         boolean isCut = versions.size() > limit;
         if (isCut) output().note("there are older versions; --limit N shows more");
         output().result(Map.of("count", table.size(), "cut", isCut));
         return ExitStatus.OK;
+    }
+
+    private Listing list(AgentService agent, Reference artifact)
+            throws AgentException, IOException, InterruptedException {
+        try {
+            List<ArtifactVersion> versions =
+                    agent.trees().versions(artifact.toString(), Math.clamp(limit + 1L, 1, Integer.MAX_VALUE));
+            boolean hasGaps = versions.stream().anyMatch(VersionsCommand::hasNoCopy);
+            return new Listing(
+                    versions,
+                    agent.trees().tags(artifact.toString()),
+                    hasGaps ? heldVersions(agent, versions.getFirst().artifact()) : List.of());
+        } catch (AgentException e) {
+            throw ArtifactLookup.withHistoryAdvice(e, agent, artifact);
+        }
+    }
+
+    private static List<HeldVersion> heldVersions(AgentService agent, Reference artifact)
+            throws AgentException, IOException {
+        try {
+            return agent.history().versions(artifact.toString());
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.OTHER_VERSION)) return List.of();
+            throw e;
+        }
+    }
+
+    private static boolean hasNoCopy(ArtifactVersion version) {
+        return Objects.equals(version.completeCopies(), 0);
+    }
+
+    private void noteGaps(Listing listing) {
+        listing.versions().stream()
+                .limit(limit)
+                .filter(VersionsCommand::hasNoCopy)
+                .collect(Collectors.groupingBy(
+                        listing::isRestorable,
+                        TreeMap::new,
+                        Collectors.mapping(version -> "v" + version.number(), Collectors.toList())))
+                .forEach((isRestorable, numbers) -> output().note((isRestorable
+                                ? "not served, but this machine can restore: "
+                                : "not available from any online machine: ")
+                        + Count.listed(numbers.stream(), numbers.size(), MAX_NOTED)));
     }
 
     private List<Archive> archivesOf(ArtifactVersion version) throws IOException {

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -28,9 +29,9 @@ import picocli.CommandLine.Parameters;
         description = "Remove one of your versions, or a whole artifact, from the tracker",
         footer = {
             "",
-            "Pushed and downloaded files stay where they are; snapshots are deleted. A number is never used again.",
+            "Pushed and downloaded files stay where they are; snapshots and this machine's history of them are deleted. A number is never used again.",
             "To stop offering a file, or to stop serving an artifact without removing it, use withdraw.",
-            "--keep spares versions that are tagged, live on a subscriber, being fetched, or the target of a rollback.",
+            "--keep spares versions that are tagged, live on a subscriber, being fetched, or the target of a rollback, and leaves history alone.",
             "",
             "Examples:",
             "  fileswarm rm model:v3",
@@ -104,7 +105,7 @@ public final class RmCommand extends Command {
         List<String> tags = isVersion || mayBeMistaken ? tagsOf(parsed) : List.of();
         boolean willBeRefused = !tags.isEmpty() && !force;
         if (!willBeRefused && !yes) new Confirmation(invocation()).beforeRemoval(parsed + extent);
-        String removed = agent().call(agent -> agent.trees().remove(parsed.toString(), force));
+        String removed = agent().call(agent -> removeWithHistory(agent, parsed));
         if (!tags.isEmpty()) {
             output().note(Advice.of("also removed its tags: " + String.join(", ", tags) + "; to set one again: ")
                     .command("tag " + ShellWord.of(parsed.name().value()) + ":VERSION " + tags.getFirst()));
@@ -112,6 +113,26 @@ public final class RmCommand extends Command {
         output().done("removed " + removed + extent);
         output().result(Map.of("removed", removed));
         return ExitStatus.OK;
+    }
+
+    private String removeWithHistory(AgentService agent, Reference target)
+            throws AgentException, IOException, InterruptedException {
+        try {
+            String removed = agent.trees().remove(target.toString(), force);
+            agent.history().forget(removed);
+            return removed;
+        } catch (AgentException e) {
+            boolean isInHistory = e.kind() == AgentException.Kind.NOT_FOUND
+                    && agent.history().versions(target.toString()).stream()
+                            .anyMatch(held -> !(target.selector() instanceof Reference.Version version)
+                                    || version.number() == held.version().number());
+            throw isInHistory
+                    ? e.reworded(
+                            e.getMessage(),
+                            Advice.of("this machine's history still has it; to erase that: ")
+                                    .command("withdraw --forget " + ShellWord.of(target)))
+                    : e;
+        }
     }
 
     private ExitStatus removeOld(Reference artifact, int newest)

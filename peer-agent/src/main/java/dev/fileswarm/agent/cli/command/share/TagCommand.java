@@ -15,6 +15,7 @@ import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -59,9 +60,16 @@ public final class TagCommand extends Command {
         Goal goal = rolloutOptions.goal();
         if (goal.waits() || !strategy.equals(Strategy.NONE))
             agent().start(); // serves the version, if this machine has it
-        TagChange change = agent().call(agent -> strategy.equals(Strategy.NONE)
-                ? agent.trees().tag(source, tag, allowEmpty)
-                : agent.trees().startRollout(new RolloutRequest(source, tag, strategy), allowEmpty));
+        RolloutRequest request = new RolloutRequest(source, tag, strategy);
+        AtomicBoolean isServedHere = new AtomicBoolean();
+        TagChange change = agent().call(agent -> {
+            agent.trees().checkRollout(request);
+            if (TagMoves.provideSource(invocation(), agent, source)) isServedHere.set(true);
+            return strategy.equals(Strategy.NONE)
+                    ? agent.trees().tag(source, tag, allowEmpty)
+                    : agent.trees().startRollout(request, allowEmpty);
+        });
+        if (isServedHere.get()) agent().start();
         output().done(describe(change));
         Map<String, @Nullable Object> fields = TagMoves.report(invocation(), change, tag);
         RolloutId id = RolloutId.of(change.version(), new Reference.Tag(tag), change.counter());

@@ -5,9 +5,11 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.Share;
@@ -17,11 +19,13 @@ import dev.fileswarm.agent.sharing.tree.share.RemainingCopies;
 import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Stops serving files and artifacts. */
@@ -56,8 +61,53 @@ public final class WithdrawCommand extends Command {
             description = "Name, path, folder, content id or id prefix, or artifact.")
     List<String> files = List.of();
 
+    @Option(names = "--forget", description = "Also erase this machine's history of the artifact or version.")
+    boolean forget;
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        if (!forget) return stopServing(Map.of());
+        List<String> erased = eraseHistory();
+        try {
+            return stopServing(Map.of("forgotten", erased));
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.OFFER_NOT_FOUND) || files.size() > 1 || erased.isEmpty()) throw e;
+            output().result(Map.of("withdrawn", List.of(), "forgotten", erased));
+            return ExitStatus.OK;
+        }
+    }
+
+    /** A path stands for the artifacts that it is a working copy of. */
+    private List<String> eraseHistory() throws IOException, AgentException, InterruptedException {
+        AgentService agent = agent().start();
+        List<String> references = new ArrayList<>();
+        for (String word : files) {
+            List<FolderStatus> folders =
+                    meant(word).startsWith("/") ? agent.trees().foldersAt(meant(word)) : List.of();
+            folders.forEach(folder -> references.add(folder.artifact()));
+            if (!folders.isEmpty()) continue;
+            if (ArtifactLookup.tryParse(word)
+                    .filter(named -> named.selector() instanceof Reference.Version || !word.contains(":"))
+                    .isEmpty())
+                throw CommandFailure.usage(
+                        "--forget cannot tell which history \"" + word + "\" means",
+                        "name an artifact, a version by its number, or a working copy");
+            references.add(word);
+        }
+        List<String> erased = new ArrayList<>();
+        for (String reference : references) {
+            boolean hadAny = agent.history().forget(reference);
+            if (hadAny) erased.add(reference);
+            output().note(
+                            hadAny
+                                    ? "erased this machine's history of " + reference + "; other machines keep theirs"
+                                    : "this machine has no history of " + reference);
+        }
+        return erased;
+    }
+
+    private ExitStatus stopServing(Map<String, Object> details)
+            throws IOException, AgentException, InterruptedException {
         List<ServedItem> unfinished = ServedItem.unfinishedDownloads(invocation());
         List<String> ofUnfinished = files.stream()
                 .filter(word -> !namedBy(word, unfinished).isEmpty())
@@ -87,8 +137,9 @@ public final class WithdrawCommand extends Command {
         if (!reachesTracker(agent().start()))
             output().note(
                             "the tracker is not answering, and will be told later; until then it may list what you withdrew");
-        output().result(Map.of(
-                "withdrawn", withdrawn.stream().map(RecordFields::of).toList()));
+        Map<String, Object> fields = new LinkedHashMap<>(details);
+        fields.put("withdrawn", withdrawn.stream().map(RecordFields::of).toList());
+        output().result(fields);
         return ExitStatus.OK;
     }
 

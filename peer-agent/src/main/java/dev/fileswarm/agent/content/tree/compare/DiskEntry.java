@@ -88,7 +88,12 @@ public final class DiskEntry {
 
     public boolean hasContent(ContentId wanted) throws IOException, InterruptedException {
         if (!isFile() || status().identity().sizeBytes() != wanted.sizeBytes()) return false;
+        return content().equals(Optional.of(wanted));
+    }
+
+    /** Only for a file. Empty if it cannot be read. */
+    public Optional<ContentId> content() throws IOException, InterruptedException {
         if (content.isEmpty()) content = hasher.idOf(path, status().identity());
-        return content.equals(Optional.of(wanted));
+        return content;
     }
 }

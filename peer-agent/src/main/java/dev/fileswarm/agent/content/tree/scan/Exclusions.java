@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.Bytecode;
+import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.GlobList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,6 +111,7 @@ final class Exclusions {
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());
             if (match == GlobList.Match.NEGATED) return Optional.empty();
         }
+        if (!isFolder && ConflictNames.isOne(names.getLast())) return Optional.of(LeftOutReason.CONFLICT);
         if (!isFolder && isDeleted(names.getLast())) return Optional.of(LeftOutReason.DELETED);
         if (!isFolder
                 && options.skipsEditorFiles()

@@ -15,6 +15,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +56,13 @@ public final class DiskSync {
 
     public static void sync(Path root, TreeIndex index, PathFilter filter) throws IOException {
         NOT_STARTED.finish(root, index, filter);
+    }
+
+    /** The same for the data of some files in one folder. */
+    public static void sync(Path folder, Collection<Path> files) throws IOException, InterruptedException {
+        if (Libc.IS_LINUX && files.size() > FEW_ENTRIES && Native.syncfs(folder) && provesDurability(folder)) return;
+        if (files.size() == 1) SteadyFile.sync(files.iterator().next());
+        else ParallelTasks.run("fsync", files.iterator(), () -> SteadyFile::sync);
     }
 
     void finish(Path root, TreeIndex index, PathFilter filter) throws IOException {

@@ -3,10 +3,13 @@ package dev.fileswarm.agent.content.tree.staging;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.ProgressCounter;
+import dev.fileswarm.agent.content.store.Placement;
+import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.Bytecode;
+import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -29,6 +32,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +55,12 @@ public final class UpdatePlan {
         void visit(EntryPair pair, Step step, Path path) throws IOException;
     }
 
+    /** Hears of a file that the user has edited or deleted, or that the update replaces or removes. */
+    public interface LossVisitor {
+        /** The flag says whether what is on disk is about to be destroyed. */
+        void visit(EntryPair pair, DiskEntry found, boolean isDestroyed) throws IOException, InterruptedException;
+    }
+
     private final TreeIndex index;
     private final PathFilter filter;
     private final Path target;
@@ -61,6 +71,7 @@ public final class UpdatePlan {
     private final List<Step> steps = new ArrayList<>();
     private final long[] stamps;
     private final BitSet replaced = new BitSet();
+    private final BitSet conflicting = new BitSet();
 
     private final KeptFiles kept;
     private final BitSet edited = new BitSet();
@@ -70,6 +81,7 @@ public final class UpdatePlan {
     private final PathList.Builder conflicts = new PathList.Builder();
     private final List<Path> replacedLargeFiles = new ArrayList<>();
     private final List<Path> equalAddedFiles = new ArrayList<>();
+    private boolean hasFolderInTheWay;
 
     private UpdatePlan(TreeIndex index, PathFilter filter, Path target, @Nullable BaseFiles former, UpdateRules rules) {
         this.index = index;
@@ -109,6 +121,12 @@ public final class UpdatePlan {
             DiskEntry found = comparer.next(pair);
             Path path = found.path();
             Step step = planner.decide(pair, found);
+            if (step == Step.CONFLICT) {
+                conflicts.add(pair.any().path());
+                conflicting.set(steps.size());
+                hasFolderInTheWay |= found.isFolder();
+                step = pair.next() == null ? Step.REMOVE : Step.WRITE;
+            }
             stamps[steps.size()] = stampOf(found);
             if (step == Step.LEAVE && pair.isOnlyFolder())
                 deletedFolders.put(pair.any().path(), steps.size());
@@ -141,7 +159,7 @@ public final class UpdatePlan {
 
     private void describe(EntryPair pair, Step step, boolean isMissing) {
         String path = pair.any().path();
-        if (step == Step.CONFLICT) conflicts.add(path);
+
         if (pair.isOnlyFolder()) return;
         if (step == Step.LEAVE) (isMissing ? edits.removed() : edits.changed()).add(path);
         if (step == Step.REMOVE) changes.removed().add(path);
@@ -187,9 +205,41 @@ public final class UpdatePlan {
         return steps.contains(Step.LEAVE) || steps.contains(Step.RECOMPILED);
     }
 
-    /** The paths at which the update would lose the user's data. A plan that has any must not be applied. */
+    /** The paths at which the update would lose the user's data. A plan that has any is applied only after {@link #setConflictsAside}. */
     public PathList conflicts() {
         return conflicts.build();
+    }
+
+    public boolean canKeepBoth() {
+        return !hasFolderInTheWay;
+    }
+
+    /** Durably gives each conflicting file or link a second name, and returns those. */
+    public PathList setConflictsAside(String user) throws IOException {
+        PathList.Builder names = new PathList.Builder();
+        if (conflicting.isEmpty()) return names.build();
+        int position = 0;
+        for (EntryPair pair : pairs()) {
+            if (!conflicting.get(position++)) continue;
+            Path aside = ConflictNames.beside(locate(pair), user);
+            Placement.linkOrCopy(locate(pair), aside);
+            PlainFiles.forceFolder(Objects.requireNonNull(aside.getParent()));
+            names.add(TreePaths.child(
+                    TreePaths.parent(pair.any().path()), aside.getFileName().toString()));
+        }
+        return names.build();
+    }
+
+    /** Examines those paths again. */
+    public void visitLosses(LossVisitor visitor) throws IOException, InterruptedException {
+        FolderComparer comparer = comparer(HashProgress.NONE);
+        int position = 0;
+        for (EntryPair pair : pairs()) {
+            boolean isDestroyed = replaced.get(position) && !conflicting.get(position);
+            boolean isKept = steps.get(position++) == Step.KEEP && pair.isUnchanged();
+            if ((isDestroyed || (pair.former() instanceof TreeEntry.File && !isKept)) && !Bytecode.isCache(pair.any()))
+                visitor.visit(pair, comparer.peek(pair), isDestroyed);
+        }
     }
 
     /** The files to replace or remove that a program is writing now. It would lose its writes, or damage the new file. */

@@ -183,7 +183,8 @@ public final class Inventory {
                                         cached.index(),
                                         cached.cutList(),
                                         PathFilter.ALL,
-                                        null),
+                                        null,
+                                        Optional::empty),
                                 step);
             }
             return true;

@@ -294,7 +294,8 @@ public final class VersionStore {
                 Objects.requireNonNull(root.getParent()).toString(),
                 root.getFileName().toString(),
                 /* force= */ true,
-                umask());
+                umask(),
+                null);
         return new FetchRequest.Tree(version.body(), tree, target, options);
     }
 

@@ -26,7 +26,9 @@ record StoredRequest(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Umask umask,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-        List<String> reuse) {
+        List<String> reuse,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel) {
     StoredRequest {
         if (content == null || fileName == null || folder == null) {
             throw new IllegalArgumentException("content, file name and folder are needed");
@@ -46,11 +48,12 @@ record StoredRequest(
                 options.transport(),
                 request instanceof FetchRequest.Tree version ? version.tree() : null,
                 request.destination().umask(),
-                options.reuse());
+                options.reuse(),
+                request.destination().conflictLabel());
     }
 
     FetchRequest toRequest() {
-        FetchTarget target = new FetchTarget(folder, fileName, force, umask);
+        FetchTarget target = new FetchTarget(folder, fileName, force, umask, conflictLabel);
         FetchOptions options =
                 FetchOptions.of(from, patienceSeconds, transport).withReuse(reuse == null ? List.of() : reuse);
         if (tree != null) return new FetchRequest.Tree(content, tree, target, options);

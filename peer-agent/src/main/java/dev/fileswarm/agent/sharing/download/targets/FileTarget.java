@@ -11,7 +11,6 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
-import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.swarm.download.engine.DownloadEnd;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadSummary;
@@ -36,14 +35,14 @@ final class FileTarget implements JobTarget {
     private final UnfinishedFiles unfinished;
     private final Transfers transfers;
     private final DiskReserve diskReserve;
-    private final HeldTrees heldTrees;
+    private final JobTargets targets;
 
     FileTarget(FetchRequest request, JobTargets targets) {
         this.request = request;
         this.unfinished = targets.unfinished();
         this.transfers = targets.transfers();
         this.diskReserve = targets.diskReserve();
-        this.heldTrees = targets.heldTrees();
+        this.targets = targets;
     }
 
     @Override
@@ -54,7 +53,7 @@ final class FileTarget implements JobTarget {
     @Override
     public JobResult download(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        heldTrees.requireNoPrivateBase(request);
+        targets.heldTrees().requireNoPrivateBase(request);
         ChunkLayout layout = request.contentId().layout();
         try (Library.Registration _ =
                 transfers.reserve(request, layout.lengthOf(Plans.wanted(request)), layout.sizeBytes(), job, listener)) {
@@ -91,6 +90,7 @@ final class FileTarget implements JobTarget {
 
     private JobResult transfer(JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
+        targets.makeRoom(request, request.contentId().layout().lengthOf(Plans.wanted(request)));
         PartFile part =
                 unfinished.open(request, PartOpener.ofFile(request), job.isAwaited(), job.cancellable(listener));
         try (DiskReserve.Claim _ =

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.sharing.history.Restorer;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreeSeeder;
 import org.jspecify.annotations.NullMarked;
@@ -16,12 +17,18 @@ public record JobTargets(
         TreeIndexes indexes,
         TreeSeeder seeder,
         HeldTrees heldTrees,
-        DiskReserve diskReserve) {
+        DiskReserve diskReserve,
+        Restorer restorer) {
 
     /** Fails if the request is malformed. */
     public void validate(FetchRequest request) throws AgentException {
         if (request instanceof FetchRequest.Tree tree) TreeDownload.of(tree);
         else Plans.content(request.content());
+    }
+
+    /** Frees history if the disk lacks room for the rest of a download of this size. */
+    void makeRoom(FetchRequest request, long sizeBytes) {
+        restorer.recorder().store().giveWay(request.folderPath(), sizeBytes - unfinished.receivedBytes(request));
     }
 
     /** Returns the target of a valid request, without touching the disk. */

@@ -1,9 +1,13 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,7 @@ public final class LossWatch implements AgentListener {
 
     private @Nullable CompletableFuture<LostVersions.Verdict> inquiry;
     private LostVersions.Verdict verdict = LostVersions.Verdict.NONE;
+    private final Set<String> toldRemedies = new HashSet<>();
     private long receivedBytes;
     private long activeNanos = System.nanoTime();
     private long dueNanos = activeNanos + FIRST_PAUSE.toNanos();
@@ -49,6 +54,12 @@ public final class LossWatch implements AgentListener {
         this.request = request;
         this.job = job;
         this.listener = listener;
+    }
+
+    /** For a download of only the index. */
+    public static LossWatch ofIndex(LostVersions versions, ArtifactVersion version, AgentListener listener) {
+        return new LossWatch(
+                versions, FetchRequest.toStream(version, "", FetchOptions.DEFAULT), JobControl.NONE, listener);
     }
 
     @Override
@@ -85,6 +96,8 @@ public final class LossWatch implements AgentListener {
                     nowNanos + Math.clamp((nowNanos - activeNanos) / 4, FIRST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
             FetchRequest.Tree successor = verdict.successor();
             if (successor != null && job.mayMoveTo(successor)) throw new OvertakenException(successor);
+            String remedy = verdict.remedy();
+            if (remedy != null && toldRemedies.add(remedy)) listener.on(new AgentEvent.Note(remedy));
         }
     }
 }

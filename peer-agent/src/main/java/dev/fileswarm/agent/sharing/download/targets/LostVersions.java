@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
@@ -31,9 +32,13 @@ public record LostVersions(TrackerClient tracker, VersionLookup lookup) {
      *
      * @param cause what the publisher did to the version, for people; null if it may only be offline
      * @param successor the request that the same command would make now; null if the download should keep waiting
+     * @param remedy who can bring the version back, and how; null if that is unknown
      */
-    record Verdict(@Nullable String cause, FetchRequest.@Nullable Tree successor) {
-        static final Verdict NONE = new Verdict(null, null);
+    record Verdict(
+            @Nullable String cause,
+            FetchRequest.@Nullable Tree successor,
+            @Nullable String remedy) {
+        static final Verdict NONE = new Verdict(null, null, null);
     }
 
     Verdict examine(FetchRequest.Tree request) {
@@ -41,7 +46,7 @@ public record LostVersions(TrackerClient tracker, VersionLookup lookup) {
             return examineCopies(request);
         } catch (TrackerException e) {
             if (e instanceof TrackerProblemException problem && problem.is(ProblemCode.VERSION_NOT_FOUND))
-                return lost(request, request.tree().reference() + " has been removed");
+                return lost(request, request.tree().reference() + " has been removed", null);
             log.debug("cannot count the copies of {}: {}", request.tree().reference(), e.getMessage());
             return Verdict.NONE;
         }
@@ -60,11 +65,18 @@ public record LostVersions(TrackerClient tracker, VersionLookup lookup) {
 
         String publisher = ArtifactVersion.of(version).pushedBy();
         boolean isAsked = from == null || from.equalsIgnoreCase(publisher);
-        if (!isAsked || !isOnline(publisher)) return lost(request, null);
+        if (!isAsked) return lost(request, null, null);
+        String pushed = publisher + " has pushed " + request.tree().reference();
+        String remedy = "a writer that has it in its history can serve it again: "
+                + Advice.ofCommand("tag " + request.tree().reference() + " restored")
+                        .text();
+        if (!isOnline(publisher))
+            return lost(request, null, pushed + ", and is offline; start that agent, or " + remedy);
         return lost(
                 request,
                 publisher + " has changed or withdrawn the files of "
-                        + request.tree().reference() + ", or has just gone offline");
+                        + request.tree().reference() + ", or has just gone offline",
+                pushed + "; " + remedy);
     }
 
     /** A writer may be a key without a machine. */
@@ -77,7 +89,7 @@ public record LostVersions(TrackerClient tracker, VersionLookup lookup) {
     }
 
     /** A version whose publisher is only offline is not given up for another that has no copy either. */
-    private Verdict lost(FetchRequest.Tree request, @Nullable String cause) {
+    private Verdict lost(FetchRequest.Tree request, @Nullable String cause, @Nullable String remedy) {
         return new Verdict(
                 cause,
                 resolveAgain(request.tree())
@@ -88,7 +100,8 @@ public record LostVersions(TrackerClient tracker, VersionLookup lookup) {
                                 request.tree().withVersion(next),
                                 request.destination(),
                                 request.options()))
-                        .orElse(null));
+                        .orElse(null),
+                remedy);
     }
 
     private Optional<ArtifactVersion> resolveAgain(TreeRequest tree) {

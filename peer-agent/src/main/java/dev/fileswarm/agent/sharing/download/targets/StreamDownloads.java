@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.sharing.history.Restorer;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.sharing.tree.work.PrivateStreams;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,14 +29,20 @@ public final class StreamDownloads {
     private final TreeIndexes indexes;
     private final LostVersions lostVersions;
     private final PrivateStreams privateStreams;
+    private final Restorer history;
     private final AtomicInteger running = new AtomicInteger();
 
     public StreamDownloads(
-            StreamReaders readers, TreeIndexes indexes, LostVersions lostVersions, PrivateStreams privateStreams) {
+            StreamReaders readers,
+            TreeIndexes indexes,
+            LostVersions lostVersions,
+            PrivateStreams privateStreams,
+            Restorer history) {
         this.readers = readers;
         this.indexes = indexes;
         this.lostVersions = lostVersions;
         this.privateStreams = privateStreams;
+        this.history = history;
     }
 
     public int countRunning() {
@@ -65,6 +73,8 @@ public final class StreamDownloads {
     private FetchReport streamTree(FetchRequest.Tree request, OutputStream out, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         TreeDownload requested = TreeDownload.of(request);
+        Optional<FetchReport> restored = history.streamIfSuperseded(request, out);
+        if (restored.isPresent()) return restored.get();
         try (IndexCache.Lease lease = indexes.open(requested, listener)) {
             TreeIndex index = requested.viewOf(lease.index());
             TreeDownload download = requested.within(index);

@@ -3,10 +3,8 @@ package dev.fileswarm.agent.sharing.download.targets;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.PathFilter;
-import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;
-import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.cuts.CutList;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -89,21 +87,8 @@ record TreeDownload(ContentId body, TreeRequest tree, FetchOptions options, Tree
         return new TreeDownload(body, tree, options, id, filter.within(view));
     }
 
-    /** Fails if the patterns select nothing, or if a link leaves the tree and the receiver has not allowed that. */
     void requireAcceptable(TreeIndex index) throws AgentException {
-        if (!filter.hasNoPatterns() && !filter.entriesOf(index).iterator().hasNext()) {
-            throw ErrorCode.FILE_NOT_FOUND.exception(
-                    "the patterns select nothing in " + tree.reference(),
-                    Advice.ofCommand("ls").and(" lists the files of an artifact"));
-        }
-        Optional<TreeEntry.Link> outside = tree.outsideLinks() ? Optional.empty() : index.firstOutsideLink();
-        if (outside.isPresent()) {
-            throw ErrorCode.UNSAFE_LINK.exception(
-                    tree.reference() + " is refused: the link "
-                            + TreePaths.quote(outside.get().path()) + " points to "
-                            + TreePaths.quote(outside.get().target()) + ", which is outside the tree",
-                    "if you trust the owner, add --outside-links");
-        }
+        TreeProblems.requireAcceptable(index, filter, tree.reference(), tree.outsideLinks());
     }
 
     /** Gives the lack of a source the advice that fits a version. */

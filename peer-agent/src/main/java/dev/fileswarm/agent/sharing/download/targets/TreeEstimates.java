@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
@@ -61,11 +62,12 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
             throws AgentException, IOException, InterruptedException {
         return examine(request, listener, (download, index, update) -> {
             UpdatePlan plan = update.plan();
-            if (plan != null) return new UpdatePreview(plan.changes(), plan.keptEdits());
+            if (plan != null) return new UpdatePreview(plan.changes(), plan.keptEdits(), plan.conflicts());
             TreeChanges.Builder changes = new TreeChanges.Builder();
             if (!update.isUpToDate())
                 EntryPair.of(List.of(), download.filter().entriesOf(index)).forEach(changes::add);
-            return new UpdatePreview(changes.build(), new TreeChanges.Builder().build());
+            return new UpdatePreview(
+                    changes.build(), new TreeChanges.Builder().build(), new PathList.Builder().build());
         });
     }
 

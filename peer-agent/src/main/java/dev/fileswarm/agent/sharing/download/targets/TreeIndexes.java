@@ -11,6 +11,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.sharing.history.Restorer;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
@@ -38,11 +39,13 @@ public final class TreeIndexes {
     private final IndexCache cache;
     private final Transfers transfers;
     private final TreeOwners owners;
+    private final Restorer history;
 
-    public TreeIndexes(IndexCache cache, Transfers transfers, TreeOwners owners) {
+    public TreeIndexes(IndexCache cache, Transfers transfers, TreeOwners owners, Restorer history) {
         this.cache = cache;
         this.transfers = transfers;
         this.owners = owners;
+        this.history = history;
     }
 
     /** Where the index is once it has been fetched. */
@@ -120,11 +123,11 @@ public final class TreeIndexes {
             throws AgentException, IOException, InterruptedException {
         transfers.library().awaitExpected(download.body()); // a transfer looks for local copies only when it starts
         owners.remember(download);
-        return cache.open(
-                download.tree(),
-                download.body(),
-                file -> wireBytes.accept(
-                        transfer(download, download.id().index(), base, download.options(), file, job, listener)));
+        return cache.open(download.tree(), download.body(), file -> {
+            if (!history.restoreIndex(download.tree(), file))
+                wireBytes.accept(
+                        transfer(download, download.id().index(), base, download.options(), file, job, listener));
+        });
     }
 
     /** Where the cut list of a version is once it has been fetched; null if the version names no plausible one. */

@@ -9,8 +9,8 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.staging.AssembledTree;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
-import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.service.download.FetchHandle;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -18,10 +18,12 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.sharing.history.HistoryRecorder;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.sharing.tree.share.LeasedCopy;
@@ -39,6 +41,7 @@ import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +58,9 @@ import org.slf4j.LoggerFactory;
 final class TreeTarget implements JobTarget {
     private static final Logger log = LoggerFactory.getLogger(TreeTarget.class);
 
+    /** How long to wait for a source of a version that history knows. A download is better, since it can reuse the hashes. */
+    private static final Duration HISTORY_PATIENCE = Duration.ofSeconds(1);
+
     private final FetchRequest.Tree request;
     private final JobTargets targets;
     private final UnfinishedFiles unfinished;
@@ -63,6 +69,7 @@ final class TreeTarget implements JobTarget {
     private final TreeIndexes indexes;
     private final TreeSeeder seeder;
     private final HeldTrees heldTrees;
+    private final HistoryRecorder recorder;
 
     /** Of the index, the cut list and the patch. */
     private final AtomicLong metadataWireBytes = new AtomicLong();
@@ -76,6 +83,7 @@ final class TreeTarget implements JobTarget {
         this.indexes = targets.indexes();
         this.seeder = targets.seeder();
         this.heldTrees = targets.heldTrees();
+        this.recorder = targets.restorer().recorder();
     }
 
     /** Whether an existing target is in the way is known only once the index is here. */
@@ -99,6 +107,8 @@ final class TreeTarget implements JobTarget {
             heldTrees
                     .workingCopies()
                     .followMove(request.target().toRealPath(), download.tree().artifact());
+        Optional<FetchReport> edit = targets.restorer().restoreAsEdit(request, job.cancellable(listener));
+        if (edit.isPresent()) return new JobResult(edit.get(), true);
         Optional<LeasedCopy> base = heldTrees.deltaBaseFor(request);
         try (IndexCache.Lease lease = indexes.open(
                         download, base.map(LeasedCopy::indexAsBase), job, listener, metadataWireBytes::addAndGet);
@@ -117,6 +127,8 @@ final class TreeTarget implements JobTarget {
             TreeIndex index = update.index();
             download.requireAcceptable(index);
             update.examineTarget();
+            boolean isWhole =
+                    update.download().filter().selectsAll() && index.rootPath().isEmpty();
             TreeSeeder.Arrival arrival = new TreeSeeder.Arrival(
                     download.tree(),
                     request.target(),
@@ -124,12 +136,15 @@ final class TreeTarget implements JobTarget {
                     indexes.fileOf(download.tree()),
                     indexes.cutListOf(download),
                     update.needed(),
-                    update.history().event());
+                    update.targetCopy().event(),
+                    isWhole ? recorder.cachingOf(download.tree()) : Optional::empty);
             JobResult result;
-            if (!update.isUpToDate()) result = transfer(update.download(), arrival, update, base, job, listener);
+            if (!update.isUpToDate()) result = transferOrRestore(arrival, update, base, job, listener);
             else if (update.isPartWorthRenewing()) result = renew(arrival, update, job, listener);
             else result = adopt(update.download(), arrival, update, job, listener);
-            if (result.isFinished()) update.reportEdits(listener);
+            if (!result.isFinished()) return result;
+            recorder.received(download.tree(), isWhole, arrival.indexFile());
+            update.reportEdits(listener);
             return result;
         } catch (InvalidIndexException e) {
             unfinished.giveUp(request, true);
@@ -149,14 +164,10 @@ final class TreeTarget implements JobTarget {
     /** Serves an unchanged part for its new version. That takes the manifest and the edges, for which the user should not wait long. */
     private JobResult renew(TreeSeeder.Arrival arrival, TreeUpdate update, JobControl job, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        FetchOptions brief = FetchOptions.of(
-                request.options().from(),
-                BodyTransfer.EDGE_PATIENCE.toSeconds(),
-                request.options().transport());
-        TreeTarget impatient = new TreeTarget(
-                new FetchRequest.Tree(request.content(), request.tree(), request.destination(), brief), targets);
+
         try {
-            JobResult result = impatient.transfer(update.download(), arrival, update, Optional.empty(), job, listener);
+            JobResult result = givingUpAfter(BodyTransfer.EDGE_PATIENCE)
+                    .transfer(update.download(), arrival, update, Optional.empty(), job, listener);
             noteUpToDate(listener);
             return result;
         } catch (AgentException | StoreException e) {
@@ -165,6 +176,49 @@ final class TreeTarget implements JobTarget {
                     request.target(),
                     request.tree().reference(),
                     e.getMessage());
+            return adopt(update.download(), arrival, update, job, listener);
+        }
+    }
+
+    private TreeTarget givingUpAfter(Duration patience) {
+        FetchOptions brief = FetchOptions.of(
+                request.options().from(),
+                patience.toSeconds(),
+                request.options().transport());
+        return new TreeTarget(
+                new FetchRequest.Tree(request.content(), request.tree(), request.destination(), brief), targets);
+    }
+
+    private JobResult transferOrRestore(
+            TreeSeeder.Arrival arrival,
+            TreeUpdate update,
+            Optional<LeasedCopy> base,
+            JobControl job,
+            AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        seeder.forgetDeleted(request.target());
+        if (!targets.restorer().has(request, update.index(), update.download().filter(), update.plan()))
+            return transfer(update.download(), arrival, update, base, job, listener);
+        try {
+
+            return givingUpAfter(HISTORY_PATIENCE).transfer(update.download(), arrival, update, base, job, event -> {
+                if (!(event instanceof AgentEvent.Progress progress && progress.waitingFor() != null))
+                    listener.on(event);
+            });
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.NO_SOURCE)) throw e;
+        }
+        try (AssembledTree tree = targets.restorer()
+                        .assemble(
+                                request,
+                                update.index(),
+                                update.download().filter(),
+                                update.plan(),
+                                hashing(job, listener).as(StepProgress.COPYING));
+                KeyedLock.Held _ = update.targetCopy().lock()) {
+            update.targetCopy().beginUpdate(update.plan(), arrival.indexFile(), recorder, listener);
+            tree.place();
+            listener.on(new AgentEvent.Note("restored from this machine's history"));
             return adopt(update.download(), arrival, update, job, listener);
         }
     }
@@ -184,16 +238,15 @@ final class TreeTarget implements JobTarget {
         unfinished.giveUp(request, true);
         boolean isRecorded = arrival.present().selectsAll()
                 && seeder.adopt(arrival, hashing(job, listener).as(StepProgress.CHECKING));
-        if (!isRecorded) update.history().recordUnchanged(arrival.indexFile(), arrival.present());
-        noteUpToDate(listener);
+        if (!isRecorded) update.targetCopy().recordUnchanged(arrival.indexFile(), arrival.present());
+        if (update.isUpToDate()) noteUpToDate(listener);
         TreeIndex index = arrival.index();
         ChunkSet chunks = download.filter().chunksOf(index);
         FetchReport report = FetchReport.alreadyThere(request, chunks.size(), null);
         return delivered(
                 report.withSavings(download.filter().bytesOf(index), 0),
-                download,
-                new FileProgress(index, download.filter()),
-                index);
+                update,
+                new FileProgress(index, download.filter()));
     }
 
     private JobResult transfer(
@@ -204,10 +257,10 @@ final class TreeTarget implements JobTarget {
             JobControl job,
             AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        seeder.forgetDeleted(request.target());
         ChunkSet needed = update.untouched().neededChunks(download.filter(), arrival.index());
         FileProgress files = new FileProgress(arrival.index(), arrival.present());
         PartOpener opener = new StagingOpener(request, indexes, update.untouched(), update.links());
+        targets.makeRoom(request, update.untouched().written(download.filter()).bytesOf(arrival.index()));
         PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
         List<Library.Registration> served = new ArrayList<>();
         FetchReport report;
@@ -270,7 +323,7 @@ final class TreeTarget implements JobTarget {
             provisional.close();
             transfers.library().announce(request.contentId());
         }
-        return delivered(report, download, files, arrival.index());
+        return delivered(report, update, files);
     }
 
     /** A part can touch every chunk. The tracker must not count it as a complete copy, since the unselected bytes are dropped. */
@@ -327,10 +380,8 @@ final class TreeTarget implements JobTarget {
                 hashing(job, listener).as(StepProgress.CHECKING));
         long bytes = part.receivedBytes();
         listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
-        try (KeyedLock.Held _ = update.history().lock()) {
-            UpdatePlan plan = update.plan();
-            if (plan != null) update.history().checkWriters(plan, listener);
-            update.history().beginUpdate(arrival.indexFile());
+        try (KeyedLock.Held _ = update.targetCopy().lock()) {
+            update.targetCopy().beginUpdate(update.plan(), arrival.indexFile(), recorder, listener);
             part.finish(request.destination().force(), verified);
             // The tree is in place, so it gets its record even if the download is cancelled now. Pruning depends on it.
             FetchHandle<Boolean> seeding = FetchHandle.start(request.fileName(), _ -> {}, _ -> {
@@ -342,9 +393,12 @@ final class TreeTarget implements JobTarget {
         }
     }
 
-    private JobResult delivered(FetchReport ofBody, TreeDownload download, FileProgress files, TreeIndex index) {
+    private JobResult delivered(FetchReport ofBody, TreeUpdate update, FileProgress files) {
         long servedFiles = files.countServed(transfers.library().held(request.scopedContent()));
-        TreeReport tree = download.report(files, index).serving(servedFiles);
+        TreeReport tree = update.download()
+                .report(files, update.index())
+                .serving(servedFiles)
+                .superseding(update.targetCopy().superseded());
         // The body has padding, and of a part it has the neighbours' bytes.
         FetchReport report = ofBody.withSavings(
                 Math.min(ofBody.reusedBytes(), tree.size()), ofBody.wireBytes() + metadataWireBytes.get());

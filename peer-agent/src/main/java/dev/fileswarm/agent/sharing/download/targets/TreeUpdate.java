@@ -47,7 +47,7 @@ final class TreeUpdate implements AutoCloseable {
     /** Null if the target is created as a whole, or was found equal without a record. */
     private @Nullable UpdatePlan plan;
 
-    private final TargetHistory history;
+    private final TargetCopy targetCopy;
 
     /** Null unless a new target shares files with the copy of another version. */
     private @Nullable LinkPlan links;
@@ -62,7 +62,7 @@ final class TreeUpdate implements AutoCloseable {
         this.download = download.within(index);
         this.heldTrees = heldTrees;
         this.progress = progress;
-        this.history = new TargetHistory(request, download.tree(), index, heldTrees);
+        this.targetCopy = new TargetCopy(request, download.tree(), index, heldTrees);
     }
 
     /** The view of the index that has the target as its root. */
@@ -87,9 +87,10 @@ final class TreeUpdate implements AutoCloseable {
         boolean isSubscribed = download.tree().hardLinks() != null;
         Optional<LeasedCopy> subscribed = hasRightKind && isSubscribed ? leaseSubscribed(target) : Optional.empty();
         BaseFiles former = hasRightKind && !isSubscribed
-                ? history.openBase(progress)
+                ? targetCopy.openBase(progress)
                 : subscribed.filter(this::hasSameKind).map(LeasedCopy::files).orElse(null);
-        if (former == null && !force) {
+        boolean keepsBoth = hasRightKind && request.destination().conflictLabel() != null;
+        if (former == null && !force && !keepsBoth) {
             // An empty folder is filled file by file, so an interrupted run leaves a part of the tree in it.
             boolean mayLack = hasRightKind
                     && !index.isSingleFile()
@@ -99,9 +100,9 @@ final class TreeUpdate implements AutoCloseable {
             if (isUpToDate) return;
         }
         if (hasRightKind) {
-            plan = UpdatePlan.make(index, download.filter(), target, former, history.rules(), progress);
-            history.requireNoConflict(plan);
-            boolean isRecorded = history.isCurrent()
+            plan = UpdatePlan.make(index, download.filter(), target, former, targetCopy.rules(), progress);
+            targetCopy.requireNoConflict(plan);
+            boolean isRecorded = targetCopy.isCurrent()
                     || subscribed
                             .filter(copy ->
                                     copy.record().tree().equals(download.tree().id()))
@@ -135,8 +136,8 @@ final class TreeUpdate implements AutoCloseable {
         return copy.index().isSingleFile() == index.isSingleFile();
     }
 
-    TargetHistory history() {
-        return history;
+    TargetCopy targetCopy() {
+        return targetCopy;
     }
 
     /** Whether nothing has to be written. */
@@ -147,7 +148,7 @@ final class TreeUpdate implements AutoCloseable {
     /** Whether the target is a part with a large file, which it has from another version. */
     boolean isPartWorthRenewing() {
         return plan != null
-                && !history.isCurrent()
+                && !targetCopy.isCurrent()
                 && !download.filter().selectsAll()
                 && needed().filesOf(index).anyMatch(TreeEntry.File::isLarge);
     }
@@ -174,7 +175,7 @@ final class TreeUpdate implements AutoCloseable {
 
     /** Names the user's edits, once the download has finished. */
     void reportEdits(AgentListener listener) throws AgentException, InterruptedException {
-        if (plan != null) history.report(plan, download.filter(), listener);
+        if (plan != null) targetCopy.report(plan, download.filter(), listener);
     }
 
     private KeptFiles kept() {
@@ -213,6 +214,6 @@ final class TreeUpdate implements AutoCloseable {
     @Override
     public void close() throws IOException {
         leases.forEach(LeasedCopy::close);
-        history.close();
+        targetCopy.close();
     }
 }

@@ -4,8 +4,11 @@ import dev.fileswarm.agent.content.hash.ParallelTasks;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.service.artifact.CacheCoverage;
 import dev.fileswarm.agent.sharing.tree.share.CachePlan.Piece;
+import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the bytes of a copy that was pushed in place, so that its version survives edits. Each piece of the {@link CachePlan} is a
+ * Keeps the bytes of a copy that its user may edit, so that its version survives that. Each piece of the {@link CachePlan} is a
  * file that is named by its key. The files lie in the {@link CopyFolder}, so they serve only that copy and are deleted with it.
  * Nothing is synced, and every block is verified when it is read. Thread-safe.
  */
@@ -46,6 +49,7 @@ final class CopyCache {
     void inherit(CopyCache former) {
         synchronized (former) {
             try {
+                if (files().isEmpty() && Files.exists(former.folder)) Files.deleteIfExists(folder);
                 Files.move(former.folder, folder);
                 budget.transfer(former.folder, folder);
             } catch (IOException e) {
@@ -88,7 +92,7 @@ final class CopyCache {
     }
 
     /** Stores the missing pieces that the budget allows and whose files are unchanged. */
-    CacheCoverage fill(OpenCopy copy, PublishedBytes earlier) throws IOException, InterruptedException {
+    CacheCoverage fill(OpenCopy copy, EarlierBytes earlier) throws IOException, InterruptedException {
         if (budget.isZero()) {
             clear();
             return CacheCoverage.NONE;
@@ -133,7 +137,7 @@ final class CopyCache {
         return allowed;
     }
 
-    private void storeAll(OpenCopy copy, List<Piece> pieces, PublishedBytes earlier)
+    private void storeAll(OpenCopy copy, List<Piece> pieces, EarlierBytes earlier)
             throws IOException, InterruptedException {
         if (pieces.isEmpty()) return;
 
@@ -143,7 +147,7 @@ final class CopyCache {
         });
     }
 
-    private void store(OpenCopy copy, Piece piece, ByteBuffer blocks, PublishedBytes earlier) throws IOException {
+    private void store(OpenCopy copy, Piece piece, ByteBuffer blocks, EarlierBytes earlier) throws IOException {
         if (isClosed || isRetired || !copy.readForCache(blocks, piece.offset(), earlier)) return;
 
         synchronized (this) {
@@ -165,6 +169,21 @@ final class CopyCache {
             offset = piece.get().end();
         }
         return true;
+    }
+
+    /** Empty unless all of the file is stored. */
+    Optional<FileBytes> find(OpenCopy copy, TreeEntry.File file) throws IOException {
+        if (!covers(copy, file.bodyOffset(), file.bodyEnd())) return Optional.empty();
+        CachePlan plan = copy.cachePlan();
+        return Optional.of((into, offset) -> {
+            for (long at = file.bodyOffset() + offset; into.hasRemaining(); ) {
+                Piece piece = plan.pieceAt(at).orElseThrow(EOFException::new);
+                int length = (int) Math.min(into.remaining(), piece.end() - at);
+                SteadyFile.readOnce(fileOf(piece), into.slice(into.position(), length), at - piece.offset());
+                into.position(into.position() + length);
+                at += length;
+            }
+        });
     }
 
     /** Reads one block of the body, and returns whether it was there and right. A damaged piece is deleted. */

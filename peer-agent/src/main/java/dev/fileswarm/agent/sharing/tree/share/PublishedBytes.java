@@ -1,57 +1,67 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
-import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.TreeEntry;
-import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Reads the files that a folder once had from its copies and their caches, whatever has become of them on disk. Thread-safe. */
-record PublishedBytes(List<SharedTree> newestFirst) {
-    static final PublishedBytes NONE = new PublishedBytes(List.of());
+/** Finds the files of served copies, on disk or in their caches, whatever has become of their folders. Thread-safe. */
+public final class PublishedBytes implements EarlierBytes {
+    private final List<SharedTree> newestFirst;
 
-    static PublishedBytes at(Path folder, SharedTrees trees) {
+    PublishedBytes(List<SharedTree> newestFirst) {
+        this.newestFirst = newestFirst;
+    }
+
+    public static PublishedBytes of(SharedTrees trees, Predicate<TreeCopy> condition) {
         return new PublishedBytes(trees.all().reversed().stream()
-                .filter(tree -> tree.copy().path().equals(folder.toString()))
+                .filter(tree -> condition.test(tree.copy()))
                 .toList());
     }
 
-    /** Fills the buffer with verified bytes of a file, and returns whether a copy had them. The buffer's position stays. */
-    boolean read(TreeEntry.File wanted, long offset, ByteBuffer into) {
-        return newestFirst.stream().anyMatch(tree -> read(tree, wanted, offset, into));
+    /** Whether a copy has all of a tree, as far as the agent has noticed. */
+    public boolean hasAllOf(String treeId) {
+        return newestFirst.stream()
+                .anyMatch(tree ->
+                        tree.copy().tree().equals(treeId) && tree.held().isComplete() && Files.exists(tree.root()));
     }
 
-    private static boolean read(SharedTree tree, TreeEntry.File wanted, long offset, ByteBuffer into) {
+    @Override
+    public Stream<FileBytes> find(TreeEntry.File wanted) {
+        return newestFirst.stream().flatMap(tree -> find(tree, wanted).stream());
+    }
+
+    private static List<FileBytes> find(SharedTree tree, TreeEntry.File wanted) {
         try (CopyHandle.Lease lease = tree.open()) {
-            if (!(lease.copy().index().find(wanted.path()).orElse(null) instanceof TreeEntry.File file)
-                    || !file.content().equals(wanted.content())) return false;
-            long from = file.bodyOffset() + offset;
-            long start = from - from % ChunkLayout.BLOCK_BYTES;
-            long end = Math.min(
-                    Math.ceilDiv(from + into.remaining(), ChunkLayout.BLOCK_BYTES) * ChunkLayout.BLOCK_BYTES,
-                    tree.content().sizeBytes());
-            ByteBuffer blocks = ByteBuffer.allocate((int) (end - start));
-            if (!tree.readVerified(lease.copy(), blocks, start)) return false;
-            into.put(into.position(), blocks, (int) (from - start), into.remaining());
-            return true;
+            TreeEntry.File file = lease.copy().index().findEqual(wanted).orElse(null);
+            if (file == null) return List.of();
+            List<FileBytes> places = new ArrayList<>();
+            lease.copy().findUnchanged(file).map(FileBytes::of).ifPresent(places::add);
+            if (tree.isCached()) tree.cache().find(lease.copy(), file).ifPresent(places::add);
+            return places;
         } catch (IOException | UncheckedIOException e) {
-            return false; // the copy was withdrawn meanwhile
+            return List.of(); // the copy was withdrawn meanwhile
         }
     }
 
-    /** Writes a whole file without syncing it, and returns whether the copies had all of it. */
-    boolean extract(TreeEntry.File wanted, Path target) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(wanted.sizeBytes(), CachePlan.MAX_PIECE_BYTES));
-        try (SteadyFile out = SteadyFile.openOrCreate(target)) {
-            for (long at = 0; at < wanted.sizeBytes(); at += buffer.capacity()) {
-                ByteBuffer part = buffer.slice(0, (int) Math.min(buffer.capacity(), wanted.sizeBytes() - at));
-                if (!read(wanted, at, part)) return false;
-                out.write(part, at);
+    /** Creates a file that is never to be changed, without syncing it, and returns whether a copy had it. A snapshot's file is linked. */
+    public boolean preserve(TreeEntry.File wanted, Path target) throws IOException {
+        for (SharedTree tree : newestFirst) {
+            if (tree.copy().origin() != TreeCopy.Origin.SNAPSHOT) continue;
+            try (CopyHandle.Lease lease = tree.open()) {
+                TreeEntry.File file = lease.copy().index().findEqual(wanted).orElse(null);
+                if (file != null && lease.copy().tryLink(file, target).isPresent()) return true;
+            } catch (IOException | UncheckedIOException e) {
+                // It was pruned meanwhile.
             }
-            return true;
         }
+        return FileBytes.extract(
+                wanted.sizeBytes() == 0 ? Stream.of((_, _) -> {}) : find(wanted), wanted.content(), target);
     }
 }

@@ -212,7 +212,7 @@ final class Push implements AutoCloseable {
     /** Fills the cache while the version already spreads. */
     void cache(ScanResult scan) {
         if (!request.options().snapshot())
-            cached = trees.fillCache(folder, scan.summary().fileCount(), request.has(Flag.REHASH));
+            cached = trees.fillCache(folder, scan.summary().fileCount(), request.has(Flag.REHASH), EarlierBytes.NONE);
     }
 
     /** Waits until a large snapshot is durable, while the version already spreads. */

@@ -58,6 +58,7 @@ final class SharedTree implements ContentSource {
     private final Optional<MetadataSource> patch;
     private final CopyHandle handle;
     private final CopyCache cache;
+    private final boolean isCached;
     private final ChunkSet edges;
     private final Listener listener;
 
@@ -101,6 +102,7 @@ final class SharedTree implements ContentSource {
         this.patch = folder.patch().map(MetadataSource::new);
         this.handle = new CopyHandle(copy, root, folder);
         this.cache = new CopyCache(folder.cache(), budget);
+        this.isCached = isPushedInPlace() || Files.isDirectory(folder.cache());
         this.edges = folder.edges(body).stored();
         this.checks = work.newJob();
         this.listener = listener;
@@ -221,12 +223,6 @@ final class SharedTree implements ContentSource {
         }
     }
 
-    /** Reads whole blocks from the files or the cache, and returns whether they are the tree's. */
-    boolean readVerified(OpenCopy open, ByteBuffer blocks, long bodyOffset) throws IOException {
-        open.read(blocks.slice(), bodyOffset);
-        return repair(open, blocks, bodyOffset);
-    }
-
     /** Replaces wrong blocks with cached ones, and returns whether all are right now. */
     private boolean repair(OpenCopy open, ByteBuffer blocks, long bodyOffset) throws IOException {
         List<Integer> wrong = open.wrongBlocks(blocks, bodyOffset);
@@ -245,6 +241,11 @@ final class SharedTree implements ContentSource {
     /** Deleting the whole folder retracts its version. */
     private boolean mayServeFromCache() {
         return isPushedInPlace() && Files.exists(root);
+    }
+
+    /** The cache of a download serves only history. */
+    boolean isCached() {
+        return isCached;
     }
 
     private boolean isPushedInPlace() {
@@ -309,8 +310,8 @@ final class SharedTree implements ContentSource {
 
     /** Takes over the cache of a copy that this one makes obsolete. Call this before the tree is served. */
     void inheritCache(SharedTree former) {
-        if (isPushedInPlace()
-                && former.isPushedInPlace()
+        if (isCached()
+                && former.isCached()
                 && !former.isRetired()
                 && copy.scope().equals(former.copy.scope())) cache.inherit(former.cache);
     }
@@ -329,9 +330,9 @@ final class SharedTree implements ContentSource {
         return cache.isRetired();
     }
 
-    /** Completes the cache of a copy that was pushed in place. A failure costs only the cache. */
-    CacheCoverage fillCache(PublishedBytes earlier) {
-        if (!isPushedInPlace() || isRetired()) return CacheCoverage.NONE;
+    /** Completes the cache of a copy that has one. A failure costs only the cache. */
+    CacheCoverage fillCache(EarlierBytes earlier) {
+        if (!isCached() || isRetired()) return CacheCoverage.NONE;
 
         try (CopyHandle.Lease lease = handle.lease()) {
             return cache.fill(lease.copy(), earlier);
@@ -360,7 +361,7 @@ final class SharedTree implements ContentSource {
             if (!Files.exists(root)) return; // CopyChecks reports that, and no single file
             isCheckWanted = false;
             checks.begin();
-            fillCache(PublishedBytes.NONE);
+            fillCache(EarlierBytes.NONE);
             check();
             wasImpaired = changedFile != null;
             checks.end(wasImpaired ? WorkBudget.Kind.WAITING : WorkBudget.Kind.COPIES, CopyChecks.INTERVAL.toNanos());

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -138,22 +139,23 @@ public final class SharedTrees implements AutoCloseable {
      *
      * @param afresh whether to distrust what earlier pushes have cached
      */
-    CacheCoverage fillCache(CopyFolder copyFolder, long fileCount, boolean afresh) {
+    CacheCoverage fillCache(CopyFolder copyFolder, long fileCount, boolean afresh, EarlierBytes edited) {
         for (SharedTree tree : served) {
             if (tree.copy().missingSinceMillis() != 0 && cacheBudget.isShort()) tree.clearCache();
         }
         SharedTree added = servedFrom(copyFolder).orElse(null);
         if (added == null) return CacheCoverage.NONE;
         if (afresh) added.clearCache();
-        if (fileCount <= MAX_FILES_OF_AWAITED_FILL || cacheBudget.isZero()) return fillCache(added);
+        if (fileCount <= MAX_FILES_OF_AWAITED_FILL || cacheBudget.isZero()) return fillCache(added, edited);
 
-        Thread.ofPlatform().name("fill cache").daemon().start(() -> fillCache(added));
+        Thread.ofPlatform().name("fill cache").daemon().start(() -> fillCache(added, edited));
         return CacheCoverage.FILLING;
     }
 
-    private CacheCoverage fillCache(SharedTree added) {
-        CacheCoverage coverage = added.fillCache(
-                new PublishedBytes(RetiredCopies.of(added, served).newestFirst()));
+    private CacheCoverage fillCache(SharedTree added, EarlierBytes edited) {
+        PublishedBytes published =
+                new PublishedBytes(RetiredCopies.of(added, served).newestFirst());
+        CacheCoverage coverage = added.fillCache(file -> Stream.concat(published.find(file), edited.find(file)));
         if (added.isRetired()) return coverage;
         RetiredCopies retired = RetiredCopies.of(added, served);
         retired.trimCaches();
@@ -183,7 +185,7 @@ public final class SharedTrees implements AutoCloseable {
             store(entry.copy(), entry.folder());
             recorder.recordLate(entry);
         }
-        servedFrom(entry.folder()).ifPresent(this::fillCache);
+        servedFrom(entry.folder()).ifPresent(tree -> fillCache(tree, EarlierBytes.NONE));
     }
 
     /** Waits for {@link #confirm}, so that a matching copy is afterwards either gone or among the served ones. */
@@ -208,7 +210,8 @@ public final class SharedTrees implements AutoCloseable {
             copyFolder.save(copy);
             SharedTree tree = new SharedTree(copy, copyFolder, cacheBudget, work, this::heldChanged);
             tree.postponeFirstCheck();
-            obsolete.forEach(tree::inheritCache);
+            obsolete.reversed().forEach(tree::inheritCache);
+            if (!isPushed && tree.isCached() && obsolete.isEmpty()) shareCacheOfLastPush(tree);
             RetiredCopies retired = RetiredCopies.of(tree, served);
             retired.shareCache();
             retired.retire();
@@ -221,6 +224,15 @@ public final class SharedTrees implements AutoCloseable {
         }
         obsolete.forEach(tree -> delete(tree.folder()));
         if (isPushed) pushListener.run();
+    }
+
+    private void shareCacheOfLastPush(SharedTree download) {
+        pushed().reversed().stream()
+                .filter(tree -> tree.root().equals(download.root())
+                        && !tree.isRetired()
+                        && tree.copy().scope().equals(download.copy().scope()))
+                .findFirst()
+                .ifPresent(tree -> download.cache().share(tree.cache()));
     }
 
     /** Serves the copies of a folder from its new path. */

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.tree.FileBytes;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Restores the published bytes of files that are being rewritten, so that a new version can keep them. They lie in that version's
@@ -32,7 +34,11 @@ public final class StandIns {
     public Optional<Path> restore(TreeEntry.File published, Path original) throws IOException {
         if (published.sizeBytes() > leftBytes) return Optional.empty();
         Path file = Files.createDirectories(folder.standIns()).resolve(nameOf(published));
-        if (!PublishedBytes.at(source, trees).extract(published, file)) return Optional.empty();
+        Stream<FileBytes> copies = PublishedBytes.of(trees, copy -> copy.path().equals(source.toString()))
+                .find(published);
+        // A file that was appended to still has the bytes.
+        if (!FileBytes.extract(Stream.concat(copies, Stream.of(FileBytes.of(original))), published.content(), file))
+            return Optional.empty();
         SteadyFile.sync(file);
         Set<PosixFilePermission> mode = Files.getPosixFilePermissions(original);
         if (published.isExecutable()) mode.add(PosixFilePermission.OWNER_EXECUTE);

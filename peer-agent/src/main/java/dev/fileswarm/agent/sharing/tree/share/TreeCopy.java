@@ -90,6 +90,26 @@ public record TreeCopy(
                 watched);
     }
 
+    /** A snapshot that belongs to no folder of the user's. */
+    static TreeCopy rebuilt(ArtifactVersion version, Path snapshot) {
+        return new TreeCopy(
+                Origin.SNAPSHOT,
+                version.owner() + "/" + version.name(),
+                version.number(),
+                version.tree(),
+                version.body(),
+                null,
+                snapshot.toString(),
+                List.of(),
+                List.of(),
+                null,
+                false,
+                0,
+                version.scope().toStored(),
+                null,
+                null);
+    }
+
     static TreeCopy downloaded(TreeRequest request, ContentId body, boolean hasCuts, Path path, ChunkSet held) {
         return new TreeCopy(
                 Origin.DOWNLOADED,

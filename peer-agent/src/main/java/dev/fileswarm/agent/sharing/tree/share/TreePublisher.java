@@ -54,6 +54,7 @@ public final class TreePublisher {
     private final PatchBases patchBases;
     private final PushQuotas quotas;
     private final SubscribedFolders subscribed;
+    private final PushHistory history;
 
     public TreePublisher(
             SharedTrees trees,
@@ -61,13 +62,15 @@ public final class TreePublisher {
             ShrinkGuard shrinkGuard,
             PatchBases patchBases,
             PushQuotas quotas,
-            SubscribedFolders subscribed) {
+            SubscribedFolders subscribed,
+            PushHistory history) {
         this.trees = trees;
         this.artifacts = artifacts;
         this.shrinkGuard = shrinkGuard;
         this.patchBases = patchBases;
         this.quotas = quotas;
         this.subscribed = subscribed;
+        this.history = history;
     }
 
     /** Finds the private artifacts that a path has files of. */
@@ -86,6 +89,9 @@ public final class TreePublisher {
                     review.enforce(push::warn);
                     push.store(scan);
                     push.checkQuotas(scan, quotas, folder.countHoldings());
+                    Checkout former = review.folder().checkout();
+                    if (former != null)
+                        history.keepSuperseded(folder, former, review.folder().changes());
                     PublishedVersion published;
                     // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
                     try (Library.Registration _ = trees.expect(scan.body())) {
@@ -94,6 +100,8 @@ public final class TreePublisher {
                                 : publishTo(request.readers(), request.target(), push, scan, review);
                         push.serve(scan, published);
                     }
+                    if (!request.has(Flag.MOVE))
+                        history.pushed(published.version(), push.metadata().index());
                     push.flush(published);
                     push.cache(scan);
                     if (!request.readers().isEmpty() && !push.salt().equals(Optional.of(FUTURE_SALT)))

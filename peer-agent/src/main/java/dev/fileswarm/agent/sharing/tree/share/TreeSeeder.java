@@ -14,10 +14,11 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BlockHashRepair;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
 import dev.fileswarm.protocol.content.ChunkSet;
-import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -26,6 +27,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,7 @@ public final class TreeSeeder {
      * @param cutList where the verified cut list is if it could be fetched; null if the version has none
      * @param present selects the files that the target has as the tree has them
      * @param event what the target's working copy records; null for a subscription
+     * @param caching gives the former bytes of the edited files if the copy is to be cached like a push
      */
     public record Arrival(
             TreeRequest request,
@@ -54,7 +57,8 @@ public final class TreeSeeder {
             Path indexFile,
             @Nullable Path cutList,
             PathFilter present,
-            @Nullable FolderEvent event) {}
+            @Nullable FolderEvent event,
+            Supplier<Optional<EarlierBytes>> caching) {}
 
     /** Fills the block hashes and identities of a new copy, and returns the manifest of its body. */
     private interface HashSource {
@@ -96,17 +100,41 @@ public final class TreeSeeder {
     /** Serves an existing folder that equals the whole tree. Its blocks are hashed, unless it is served already. Returns whether they were. */
     public boolean adopt(Arrival arrival, HashProgress progress) throws InterruptedException {
         if (trees.isServed(arrival.request().id(), realPath(arrival.target()))) return false;
-        ContentId body = arrival.index().body();
-        add(arrival, Optional.empty(), into -> {
-            recordIdentities(arrival, into.metadata()); // before hashing, so that a later change is noticed
-            try (BlockHashFile hashes = BlockHashFile.open(into.metadata().blockHashes())) {
-                ChunkSet all = ChunkSet.all(body.layout().chunkCount());
-                BlockHashRepair.compute(
-                        hashes, body, all, (buffer, offset) -> readBody(arrival, buffer, offset), progress);
-                return hashes.manifest(body);
-            }
-        });
+        add(arrival, Optional.empty(), into -> hash(arrival.index(), arrival.target(), into.metadata(), progress));
         return true;
+    }
+
+    /** Writes all files of a version to a path that does not exist, durably. */
+    public interface SnapshotFiles {
+        void write(Path target) throws AgentException, IOException, InterruptedException;
+    }
+
+    /** Serves an existing version from a new snapshot, after verifying that against the version's body. */
+    public void addSnapshot(ArtifactVersion version, Path indexFile, SnapshotFiles files, HashProgress progress)
+            throws AgentException, IOException, InterruptedException {
+        CopyFolder folder = trees.createFolder(version.scope().isPrivate());
+        try (TreeIndex index =
+                TreeIndex.open(Files.copy(indexFile, folder.metadata().index()))) {
+            files.write(folder.snapshot());
+            folder.writeManifest(hash(index, folder.snapshot(), folder.metadata(), progress));
+            Files.copy(folder.metadata().identities(), folder.snapshotIdentities());
+            folder.markAccountedFor();
+            folder.sync();
+            trees.add(TreeCopy.rebuilt(version, folder.snapshot()), folder, null);
+        } finally {
+            if (trees.servedFrom(folder).isEmpty()) SharedTrees.delete(folder);
+        }
+    }
+
+    private static Manifest hash(TreeIndex index, Path root, TreeMetadata into, HashProgress progress)
+            throws IOException, InterruptedException {
+        recordIdentities(index, root, into); // before hashing, so that a later change is noticed
+        try (BlockHashFile hashes = BlockHashFile.open(into.blockHashes())) {
+            ChunkSet all = ChunkSet.all(index.body().layout().chunkCount());
+            BlockHashRepair.compute(
+                    hashes, index.body(), all, (buffer, offset) -> readBody(index, root, buffer, offset), progress);
+            return hashes.manifest(index.body());
+        }
     }
 
     /** The download has succeeded at this point, so a failure to seed, as with a full home, is only logged. */
@@ -123,6 +151,8 @@ public final class TreeSeeder {
             folder.writeManifest(hashes.fill(folder));
             if (arrival.request().hardLinks() != null) dropChangeTimes(arrival.index(), metadata);
             if (patch.isPresent()) folder.addPatch(patch.get());
+            Optional<EarlierBytes> edited = arrival.caching().get();
+            if (edited.isPresent()) Files.createDirectory(folder.cache());
             boolean isWholeVersion =
                     arrival.request().hardLinks() != null && arrival.present().selectsAll();
             if (isWholeVersion) folder.syncExceptManifest();
@@ -136,7 +166,9 @@ public final class TreeSeeder {
                             held),
                     folder,
                     arrival.event());
+            CopyFolder added = folder;
             folder = null;
+            edited.ifPresent(bytes -> trees.fillCache(added, arrival.index().fileCount(), /* afresh= */ false, bytes));
         } catch (IOException | UncheckedIOException e) {
             log.warn("{} is not served to other peers: {}", arrival.target(), e.toString());
         } finally {
@@ -153,18 +185,18 @@ public final class TreeSeeder {
         }
     }
 
-    private static void recordIdentities(Arrival arrival, TreeMetadata metadata) throws IOException {
+    private static void recordIdentities(TreeIndex index, Path root, TreeMetadata metadata) throws IOException {
         try (FileIdentityTable identities = FileIdentityTable.open(metadata.identities())) {
-            for (TreeEntry.File file : arrival.index().files()) {
-                Path path = BodyRange.locate(arrival.index(), arrival.target(), file);
+            for (TreeEntry.File file : index.files()) {
+                Path path = BodyRange.locate(index, root, file);
                 identities.put(file.number(), FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS));
             }
         }
     }
 
-    private static void readBody(Arrival arrival, ByteBuffer into, long offset) throws IOException {
-        BodyRange.read(arrival.index(), offset, into, (file, fileOffset, part) -> {
-            SteadyFile.readOnce(BodyRange.locate(arrival.index(), arrival.target(), file), part, fileOffset);
+    private static void readBody(TreeIndex index, Path root, ByteBuffer into, long offset) throws IOException {
+        BodyRange.read(index, offset, into, (file, fileOffset, part) -> {
+            SteadyFile.readOnce(BodyRange.locate(index, root, file), part, fileOffset);
         });
     }
 

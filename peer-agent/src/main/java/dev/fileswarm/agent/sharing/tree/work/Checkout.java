@@ -56,6 +56,23 @@ public final class Checkout implements Closeable {
                 : Optional.empty();
     }
 
+    /** The index of that version. */
+    public Path indexFile() {
+        return copy.baseFiles().index();
+    }
+
+    public boolean isWhole() {
+        return !history.lacksPaths();
+    }
+
+    public boolean hasPrivateFiles() {
+        return history.hasPrivateFiles();
+    }
+
+    public Path path() {
+        return copy.path();
+    }
+
     /** The version that has the changes that were pushed from this folder. */
     public long protectedVersion() {
         return history.protectedVersion();

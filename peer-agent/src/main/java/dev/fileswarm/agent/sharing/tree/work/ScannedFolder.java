@@ -71,6 +71,11 @@ public final class ScannedFolder implements Closeable {
         return index;
     }
 
+    /** Null if the folder has no record. */
+    public @Nullable Checkout checkout() {
+        return checkout;
+    }
+
     ScanSummary summary() {
         return scan.summary();
     }

@@ -137,6 +137,27 @@ public final class WorkingCopies {
         }
     }
 
+    /** Opens the intact records of an artifact as they are. */
+    public List<Checkout> openAll(String artifact) {
+        List<Checkout> opened = new ArrayList<>();
+        for (WorkingCopy copy : current()) {
+            try {
+                if (copy.belongsTo(artifact)) opened.add(copy.open());
+            } catch (IOException e) {
+                log.warn("the base of {} is damaged: {}", copy.path(), e.toString());
+            }
+        }
+        return opened;
+    }
+
+    /** The records of an artifact, also of missing folders. Looks at no folder. */
+    public List<FolderStatus> recordsOf(String artifact) {
+        return current().stream()
+                .filter(copy -> copy.state().artifact().equalsIgnoreCase(artifact))
+                .map(WorkingCopy::status)
+                .toList();
+    }
+
     /** Gives a folder without a record one, if it equals a version that another folder has had. */
     public Optional<Checkout> recognize(Path path, String artifact, HashProgress progress)
             throws AgentException, IOException, InterruptedException {

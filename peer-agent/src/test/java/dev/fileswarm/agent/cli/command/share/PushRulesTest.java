@@ -24,14 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Pushes and updates neither leak nor lose files, and say what is true. */
 @Tag("slow")
 class PushRulesTest extends TwoWritersFixture {
-    private void shell(String script) throws Exception {
-        assertThat(new ProcessBuilder("sh", "-ec", script)
-                        .directory(folder.toFile())
-                        .start()
-                        .waitFor())
-                .as(script)
-                .isZero();
-    }
 
     @ParameterizedTest
     @ValueSource(

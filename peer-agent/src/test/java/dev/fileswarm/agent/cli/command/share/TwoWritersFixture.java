@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
 import dev.fileswarm.agent.content.tree.TestTree;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -110,5 +111,14 @@ abstract class TwoWritersFixture {
             for (Path path : paths.toList()) Files.copy(path, to.resolve(from.relativize(path)));
         }
         return to;
+    }
+
+    void shell(String script) throws Exception {
+        Process shell = new ProcessBuilder("sh", "-ec", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as("%s: %s", script, output).isZero();
     }
 }

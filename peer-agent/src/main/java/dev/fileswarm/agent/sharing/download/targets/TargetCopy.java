@@ -25,6 +25,8 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.history.Superseded;
+import dev.fileswarm.agent.sharing.history.HistoryRecorder;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
 import dev.fileswarm.agent.sharing.tree.work.Checkout;
 import dev.fileswarm.agent.sharing.tree.work.FolderEvent;
@@ -44,8 +46,8 @@ import org.slf4j.LoggerFactory;
 
 /** The working copy at the target of one download: the base that an update starts from, and the record of its result. */
 @NullMarked
-final class TargetHistory implements Closeable {
-    private static final Logger log = LoggerFactory.getLogger(TargetHistory.class);
+final class TargetCopy implements Closeable {
+    private static final Logger log = LoggerFactory.getLogger(TargetCopy.class);
 
     /** File systems stamp a change with the time of the kernel's last tick. */
     private static final Duration TICK = Duration.ofMillis(20);
@@ -58,10 +60,11 @@ final class TargetHistory implements Closeable {
     private final Instant start = Instant.now().minus(TICK);
     private FolderEvent.Mode mode = FolderEvent.Mode.CREATED;
     private boolean hasDiverged;
+    private @Nullable Superseded superseded;
     private @Nullable Checkout checkout;
     private @Nullable BlockHashFile blockHashes;
 
-    TargetHistory(FetchRequest request, TreeRequest tree, TreeIndex index, HeldTrees held) {
+    TargetCopy(FetchRequest request, TreeRequest tree, TreeIndex index, HeldTrees held) {
         this.request = request;
         this.tree = tree;
         this.index = index;
@@ -103,7 +106,8 @@ final class TargetHistory implements Closeable {
     /** Fails if the plan would lose the user's data, and names the files. */
     void requireNoConflict(UpdatePlan plan) throws AgentException, IOException {
         if (!request.destination().force()) checkWriters(plan, _ -> {});
-        if (plan.conflicts().count() == 0) return;
+        if (plan.conflicts().count() == 0 || (request.destination().conflictLabel() != null && plan.canKeepBoth()))
+            return;
         String problem = "the update would overwrite or remove files in " + request.target();
         if (checkout != null && hasDiverged)
             problem = tree.reference() + " does not build on v" + checkout.protectedVersion()
@@ -113,11 +117,12 @@ final class TargetHistory implements Closeable {
                 StoreException.Kind.EXISTS,
                 request.target(),
                 problem + ": " + plan.conflicts().names(),
-                "move those files away and update again, or add --force to discard all your changes"));
+                (plan.canKeepBoth() ? "add --keep-both to keep yours under other names, " : "")
+                        + "move those files away and update again, or add --force to discard all your changes"));
     }
 
     /** Fails if a program is writing a file that the plan replaces. With {@code --force}, only warns. */
-    void checkWriters(UpdatePlan plan, AgentListener listener) throws AgentException, IOException {
+    private void checkWriters(UpdatePlan plan, AgentListener listener) throws AgentException, IOException {
         PathList inUse = plan.filesInUse();
         if (inUse.count() == 0) return;
         String files = "files in " + request.target()
@@ -143,9 +148,28 @@ final class TargetHistory implements Closeable {
                 : held.folder(request.target().toRealPath(), tree.artifact()).lock();
     }
 
-    /** Call this before the first file of the target is replaced. */
-    void beginUpdate(Path indexFile) throws IOException {
+    /** Call this with the {@link #lock}, before the first file of the target is replaced. */
+    void beginUpdate(@Nullable UpdatePlan plan, Path indexFile, HistoryRecorder history, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (plan != null) checkWriters(plan, listener);
+        if (plan != null && event() != null) {
+            superseded = history.prepare(
+                    new HistoryRecorder.Update(
+                            tree.artifact(),
+                            tree.scope().isPrivate(),
+                            index,
+                            plan,
+                            checkout,
+                            request.destination().conflictLabel()),
+                    listener);
+        }
         if (checkout != null && !isCurrent()) checkout.beginUpdate(part, indexFile);
+    }
+
+    /** Null unless the update has replaced or removed files. */
+    @Nullable
+    Superseded superseded() {
+        return superseded;
     }
 
     /** Null for a subscription's version, which is no working copy. */

@@ -1,0 +1,55 @@
+package dev.fileswarm.agent.service;
+
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.history.DeletedFile;
+import dev.fileswarm.agent.service.history.HeldVersion;
+import dev.fileswarm.agent.service.history.HistoryUsage;
+import dev.fileswarm.agent.service.history.PathRevision;
+import dev.fileswarm.agent.service.history.Revival;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Brings back what this machine's working copies have held. Only {@link #revive} asks the tracker, and none asks a peer. Thread-safe. */
+@NullMarked
+public interface HistoryService {
+    HistoryUsage usage() throws AgentException, IOException;
+
+    /** Returns the versions of an artifact that history lists, newest first. */
+    List<HeldVersion> versions(String artifact) throws AgentException, IOException;
+
+    /** Finds one of those. Without a number, it is the newest. */
+    ArtifactVersion resolve(String reference) throws AgentException, IOException;
+
+    /** Returns the states of a file or folder, newest first. Fails if history has none. */
+    List<PathRevision> revisions(String artifact, String path) throws AgentException, IOException;
+
+    /** Finds a kept file by the start of its content id. */
+    PathRevision findFile(String idPrefix) throws AgentException, IOException;
+
+    /** Writes a version, a part of one or a kept file. Removes nothing, and keeps what it overwrites. The result is neither served nor recorded. */
+    FetchReport restore(FetchRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
+    /** The same as the bytes of a file, or a tar stream of a folder. */
+    FetchReport stream(FetchRequest request, OutputStream out) throws AgentException, IOException, InterruptedException;
+
+    /** Returns the files that are missing from a working copy of a whole artifact, by path. */
+    List<DeletedFile> deletedFiles(FolderStatus folder) throws AgentException, IOException;
+
+    /** Writes the last states of some of those into it. */
+    FetchReport restoreDeleted(FolderStatus folder, List<String> paths, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
+    /** Rebuilds a version as a snapshot if it has no source, so that a tag can move to it. For the artifact's owner and writers. */
+    Revival revive(String reference, AgentListener listener) throws AgentException, IOException, InterruptedException;
+
+    /** Erases the history of a version, or of an artifact if the reference has no number. Returns whether there was any. */
+    boolean forget(String reference) throws AgentException, IOException;
+}

@@ -1,0 +1,6 @@
+package dev.fileswarm.agent.service.history;
+
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+
+/** A version that this machine has pushed or received, and whether it can restore all of it. */
+public record HeldVersion(ArtifactVersion version, boolean restorable) {}

@@ -1,0 +1,48 @@
+package dev.fileswarm.agent.sharing.history;
+
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.history.DeletedFile;
+import dev.fileswarm.agent.sharing.history.store.KeptFile;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last state of a file that a working copy lacks.
+ *
+ * @param time when a push or an update dropped it; null if the last version has it
+ */
+record MissingFile(TreeEntry.File file, @Nullable Instant time) {
+    /** Returns those that can be restored, in index order. */
+    static List<MissingFile> findIn(FolderStatus folder, HeldFiles held) {
+        Path root = Path.of(folder.path());
+        FolderStatus.Part part = folder.parts().getFirst();
+        if (!part.path().isEmpty() || !Files.isDirectory(root)) return List.of();
+        PathFilter selection = PathFilter.of(part.include(), part.exclude());
+        Predicate<TreeEntry.File> isMissing = file -> selection.selects(file)
+                && Files.notExists(root.resolve(file.path()), LinkOption.NOFOLLOW_LINKS)
+                && held.has(file);
+        Map<String, MissingFile> byPath = new TreeMap<>(TreePaths::compare);
+        for (KeptFile kept : held.timeline().records().files()) {
+            if (kept.reason() == KeptFile.Reason.DELETED && isMissing.test(kept.file()))
+                byPath.put(kept.path(), new MissingFile(kept.file(), Instant.ofEpochMilli(kept.timeMillis())));
+        }
+        for (TreeEntry.File file : held.timeline().lastFiles()) {
+            if (isMissing.test(file)) byPath.put(file.path(), new MissingFile(file, null));
+        }
+        return List.copyOf(byPath.values());
+    }
+
+    DeletedFile describe() {
+        return new DeletedFile(file.path(), file.sizeBytes(), time);
+    }
+}

@@ -1,0 +1,255 @@
+package dev.fileswarm.agent.sharing.history;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.time.KeyedLock;
+import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.staging.AssembledTree;
+import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
+import dev.fileswarm.agent.content.tree.staging.UpdateRules;
+import dev.fileswarm.agent.service.download.FetchReport;
+import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
+import dev.fileswarm.agent.service.download.TreeReport;
+import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TreeProblems;
+import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.event.HashingEvents;
+import dev.fileswarm.agent.service.history.Superseded;
+import dev.fileswarm.agent.sharing.history.store.Timeline;
+import dev.fileswarm.agent.sharing.history.store.VersionStep;
+import dev.fileswarm.agent.sharing.tree.share.PublishedBytes;
+import dev.fileswarm.agent.sharing.tree.share.TreeCopy;
+import dev.fileswarm.protocol.rollout.StepProgress;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Writes files from history to a folder or a stream. Thread-safe. */
+public final class Restorer {
+    private final HistoryRecorder recorder;
+    private final KeyedLock<Path> targets = new KeyedLock<>();
+
+    public Restorer(HistoryRecorder recorder) {
+        this.recorder = recorder;
+    }
+
+    public HistoryRecorder recorder() {
+        return recorder;
+    }
+
+    HeldFiles open(String artifact) throws IOException {
+        return new HeldFiles(recorder.store(), recorder.trees(), artifact);
+    }
+
+    /** Whether an ordinary download may fall back on history. */
+    private boolean knows(FetchRequest.Tree request) throws IOException {
+        return request.subscribedVersion().isEmpty()
+                && request.options().from() == null
+                && request.options().pauseAtPercent() == null
+                && recorder.store().records(request.tree().artifact()).isSourceFor(request.tree());
+    }
+
+    /** Creates the index of a version in one step, and returns whether history has it. */
+    public boolean restoreIndex(TreeRequest tree, Path file) throws IOException {
+        if (!recorder.store().records(tree.artifact()).has(tree.version(), tree.id(), VersionStep.Holding.PART))
+            return false;
+        Path draft = Files.createTempFile(Objects.requireNonNull(file.getParent()), "next", "");
+        try (Timeline timeline = recorder.store().open(tree.artifact())) {
+            if (!timeline.writeIndex(tree.id(), "", draft)) return false;
+            SteadyFile.sync(draft);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            return true;
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** Whether history lists the version of a download, and this machine has all files that it has to write. */
+    public boolean has(FetchRequest.Tree request, TreeIndex view, PathFilter filter, @Nullable UpdatePlan plan)
+            throws IOException {
+        if (!knows(request)) return false;
+        try (HeldFiles held = open(request.tree().artifact())) {
+            return Excerpt.of(held, request.tree(), view, filter)
+                    .missing(plan)
+                    .findAny()
+                    .isEmpty();
+        }
+    }
+
+    /** Stages those files. */
+    public AssembledTree assemble(
+            FetchRequest.Tree request,
+            TreeIndex view,
+            PathFilter filter,
+            @Nullable UpdatePlan plan,
+            HashProgress progress)
+            throws AgentException, IOException, InterruptedException {
+        try (HeldFiles held = open(request.tree().artifact())) {
+            return Excerpt.of(held, request.tree(), view, filter)
+                    .assemble(request.target(), plan, request.destination().umask(), progress);
+        }
+    }
+
+    /** Restores a path that is downloaded into a working copy of its artifact, where it is an edit and no copy of its own. */
+    public Optional<FetchReport> restoreAsEdit(FetchRequest.Tree request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (request.tree().path().isEmpty() || !Files.isDirectory(request.folderPath()) || !knows(request))
+            return Optional.empty();
+        Path target = request.folderPath().toRealPath().resolve(request.fileName());
+        List<Path> copies = recorder
+                .trees()
+                .workingCopies()
+                .recordsOf(request.tree().artifact())
+                .stream()
+                .map(folder -> Path.of(folder.path()))
+                .toList();
+        if (copies.contains(target) || copies.stream().noneMatch(target::startsWith)) return Optional.empty();
+        return ifComplete(request, excerpt -> write(excerpt, request, listener));
+    }
+
+    /** Streams a version that no copy of this machine has any more. */
+    public Optional<FetchReport> streamIfSuperseded(FetchRequest.Tree request, OutputStream out)
+            throws AgentException, IOException, InterruptedException {
+        if (!knows(request)) return Optional.empty();
+        boolean isServed = PublishedBytes.of(
+                        recorder.trees(),
+                        copy -> copy.origin() != TreeCopy.Origin.DOWNLOADED
+                                || request.tree().choice() != null)
+                .hasAllOf(request.tree().id());
+        return isServed ? Optional.empty() : ifComplete(request, excerpt -> stream(excerpt, request, out));
+    }
+
+    /** What to do with an open excerpt. */
+    interface Action {
+        FetchReport run(Excerpt excerpt) throws AgentException, IOException, InterruptedException;
+    }
+
+    private Optional<FetchReport> ifComplete(FetchRequest.Tree request, Action action)
+            throws AgentException, IOException, InterruptedException {
+        try (HeldFiles held = open(request.tree().artifact());
+                Excerpt excerpt = tryOpen(held, request.tree())) {
+            return excerpt == null || excerpt.missing(null).findAny().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(action.run(excerpt));
+        }
+    }
+
+    private static @Nullable Excerpt tryOpen(HeldFiles held, TreeRequest tree) throws IOException {
+        try {
+            return Excerpt.of(held, tree);
+        } catch (AgentException e) {
+            return null; // the download explains a wrong path, and does without a damaged record
+        }
+    }
+
+    FetchReport stream(Excerpt excerpt, FetchRequest request, OutputStream out) throws AgentException, IOException {
+        begin(excerpt, request);
+        excerpt.requireFiles(null);
+        excerpt.stream(request.fileName(), out);
+        return report(excerpt, request, Path.of("-"), null);
+    }
+
+    FetchReport write(Excerpt excerpt, FetchRequest request, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        begin(excerpt, request);
+        HashProgress progress = new HashingEvents(request.fileName(), listener).as(StepProgress.COPYING);
+        try (KeyedLock.Held _ = targets.acquire(request.target())) {
+            UpdatePlan plan =
+                    Files.exists(request.target(), LinkOption.NOFOLLOW_LINKS) ? plan(excerpt, request, progress) : null;
+            excerpt.requireFiles(plan);
+            try (AssembledTree tree = excerpt.assemble(
+                    request.target(), plan, request.destination().umask(), progress)) {
+                Superseded superseded = plan == null
+                        ? null
+                        : recorder.prepare(
+                                new HistoryRecorder.Update(
+                                        excerpt.held().artifact(),
+                                        excerpt.isPrivate(),
+                                        excerpt.index(),
+                                        plan,
+                                        null,
+                                        request.destination().conflictLabel()),
+                                listener);
+                tree.place();
+                return report(excerpt, request, request.target(), superseded);
+            }
+        } catch (StoreException e) {
+            throw DiskProblems.of(e);
+        } catch (FileSystemException e) {
+            throw DiskProblems.of(StoreException.of(e, "write", request.target()));
+        }
+    }
+
+    /** No record says where the files go, so pushes recognize private ones by their contents. */
+    private void begin(Excerpt excerpt, FetchRequest request) throws AgentException {
+        if (request instanceof FetchRequest.Tree version)
+            TreeProblems.requireAcceptable(
+                    excerpt.index(),
+                    excerpt.filter(),
+                    excerpt.reference(),
+                    version.tree().outsideLinks());
+        if (excerpt.isPrivate())
+            recorder.trees().workingCopies().privateStreams().add(excerpt.held().artifact(), excerpt.files());
+    }
+
+    private static UpdatePlan plan(Excerpt excerpt, FetchRequest request, HashProgress progress)
+            throws AgentException, IOException, InterruptedException {
+        Path target = request.target();
+        FetchTarget destination = request.destination();
+        boolean isFile = excerpt.index().isSingleFile();
+        if (FileStatus.of(target, LinkOption.NOFOLLOW_LINKS).kind()
+                != (isFile ? FileStatus.Kind.FILE : FileStatus.Kind.FOLDER))
+            throw ErrorCode.FILE_EXISTS.exception(
+                    target + " exists, and is not a " + (isFile ? "file" : "folder"),
+                    "move it away, or choose another name (-o NAME)");
+        UpdatePlan plan = UpdatePlan.make(
+                excerpt.index(),
+                excerpt.filter(),
+                target,
+                null,
+                destination.force() ? UpdateRules.FORCED : UpdateRules.DOWNLOADED,
+                progress);
+        if (plan.conflicts().count() > 0 && (destination.conflictLabel() == null || !plan.canKeepBoth()))
+            throw ErrorCode.FILE_EXISTS.exception(
+                    target + " exists and differs from " + excerpt.reference()
+                            + (isFile ? "" : ": " + plan.conflicts().names()),
+                    "add --force to replace it, or choose another name (-o NAME)");
+        PathList inUse = plan.filesInUse();
+        if (inUse.count() > 0)
+            throw ErrorCode.FILE_IN_USE.exception(
+                    "nothing was restored, because a program is writing " + inUse.names(),
+                    Advice.toRepeat("close them in that program, and repeat the command"));
+        return plan;
+    }
+
+    private static FetchReport report(
+            Excerpt excerpt, FetchRequest request, Path target, @Nullable Superseded superseded) {
+        long sizeBytes = excerpt.filter().bytesOf(excerpt.index());
+        String id =
+                request instanceof FetchRequest.Tree version ? version.tree().id() : request.content();
+        return FetchReport.alreadyThere(request, 0, null)
+                .withSavings(sizeBytes, 0)
+                .ofTree(
+                        target,
+                        new TreeReport(id, excerpt.reference(), excerpt.files().count(), sizeBytes)
+                                .serving(0)
+                                .superseding(superseded));
+    }
+}

@@ -1,0 +1,281 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import static dev.fileswarm.agent.content.tree.TestTree.describe;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
+import dev.fileswarm.agent.content.hash.StreamHasher;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.tracker.FakeTracker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Two writers get earlier files back with the commands that they have. */
+@Tag("slow")
+class HistoryTest extends TwoWritersFixture {
+    /** Makes v2 to v5, whose {@code plan} has their numbers. v4 also deletes {@code train}. */
+    private void takeTurns() throws IOException {
+        for (int number = 2; number <= 5; number++) {
+            boolean isBens = number % 2 == 0;
+            Files.writeString((isBens ? bens : annas).resolve("plan"), "plan " + number + "\n");
+            if (number == 4) Folders.deleteRecursively(bens.resolve("train"));
+            ok(isBens ? push(ben, bens) : push(anna, annas));
+            ok(isBens ? get(anna, annas) : get(ben, bens));
+        }
+    }
+
+    private static String read(CommandLineRunner home, String reference, String... options) {
+        Ran ran = run(home, options, "get", reference, "-o", "-", "--give-up-after", "5");
+        ok(ran);
+        return ran.out();
+    }
+
+    /** Runs the command that ends a note, with another target. */
+    private static String follow(CommandLineRunner home, String notes) {
+        Matcher advice = Pattern.compile("get --history (\\S+) -o").matcher(notes);
+        assertThat(advice.find()).as(notes).isTrue();
+        return read(home, advice.group(1), "--history");
+    }
+
+    @Test
+    void each_writer_has_every_version_although_none_is_served() throws IOException {
+        Map<?, ?> first = describe(annas);
+        takeTurns();
+
+        for (CommandLineRunner home : List.of(anna, ben)) {
+            for (int number = 2; number <= 4; number++)
+                assertThat(read(home, artifact + ":v" + number + "/plan")).isEqualTo("plan " + number + "\n");
+            assertThat(home.run("versions", artifact + "/plan").out())
+                    .containsPattern("v4 +changed +ben .* yes")
+                    .containsPattern("v1 +added +anna .* yes");
+            assertThat(home.run("versions", artifact + "/train").out())
+                    .containsPattern("v4 +removed +ben")
+                    .doesNotContain("v3");
+            assertThat(ok(home.run("status"))).contains("history: ", "back to");
+        }
+        await().untilAsserted(
+                        () -> assertThat(ok(ben.run("versions", artifact))).containsPattern("can restore: .*v2, v1"));
+        ok(ben.run(
+                "get",
+                "--history",
+                artifact + ":v1",
+                "-o",
+                folder.resolve("unserved").toString()));
+        assertThat(describe(folder.resolve("unserved"))).isEqualTo(first);
+        assertThat(ben.run("shares").out()).doesNotContain("unserved");
+        ok(ben.run("get", artifact + ":v1", "-o", folder.resolve("old").toString()));
+        assertThat(describe(folder.resolve("old"))).isEqualTo(first);
+        ok(ben.run("get", artifact + ":v2", "-o", folder.resolve("old").toString()));
+        assertThat(folder.resolve("old/plan")).hasContent("plan 2");
+    }
+
+    @Test
+    void a_restored_path_is_an_edit_and_replaces_nothing_unasked() throws IOException {
+        takeTurns();
+        String[] into = {"--into", annas.toString()};
+
+        ok(run(anna, into, "get", artifact + ":v3/train"));
+        assertThat(failed(run(anna, into, "get", artifact + ":v2/plan"))).contains("--force");
+        failed(run(annaTyping("n"), into, "get", artifact + ":v2/plan"));
+        assertThat(ok(run(annaTyping("y"), into, "get", artifact + ":v2/plan"))).contains("Replace?");
+
+        assertThat(ok(push(anna, annas, "--if-current"))).doesNotContain("warning");
+        assertThat(ok(get(ben, bens))).contains("replaced \"plan\"");
+        assertThat(bens.resolve("plan")).hasContent("plan 2");
+        assertThat(bens.resolve("train/c")).hasContent("c");
+    }
+
+    @Test
+    void a_tag_gives_its_version_a_source_and_others_are_told_who_can() throws IOException {
+        takeTurns();
+        CommandLineRunner cleo = homes.online("cleo");
+        ok(anna.run("writers", artifact, "add", "cleo"));
+
+        assertThat(failed(cleo.run("get", artifact + ":v2", "--give-up-after", "4")))
+                .contains("ben has pushed", "tag " + artifact + ":v2");
+        assertThat(ok(cleo.run("tag", artifact + ":v2", "wish"))).contains("cannot rebuild", "ben has pushed");
+        assertThat(ok(anna.run("tag", artifact + ":v2", "latest")))
+                .contains("rebuilt")
+                .doesNotContain("warning");
+        homes.stop(anna);
+        homes.start(anna, "anna");
+        assertThat(read(cleo, artifact + "/plan")).isEqualTo("plan 2\n");
+        assertThat(failed(cleo.onTerminal().typing("n\n").run("tag", artifact + ":v1", "latest")))
+                .contains("Move the tag anyway?");
+        assertThat(latest()).isEqualTo(2);
+    }
+
+    @Test
+    void git_applies_the_patch_between_two_pushes() throws Exception {
+        shell("cd annas; seq 100 > long; printf 'a\\r\\nb\\r\\n' > dos; ln -s plan link; touch void");
+        ok(push(anna, annas));
+        shell("""
+        cp -a annas before; cd annas; seq 3 104 | sed '20d; 24s/$/x/; 60i new' > long; printf 'a\\r\\nb\\n' > dos
+        ln -sf notes link; echo >> plan; chmod +x notes; rm -r void train; echo file > train; touch empty
+        echo text > 'a "b" ä'; printf '\\0' > binary; seq 500000 > large""");
+        ok(push(anna, annas));
+
+        String patch = anna.run("diff", "--patch", artifact + ":v2", artifact).out();
+        assertThat(patch).contains("large file added: \"binary\"", "large file added: \"large\"");
+        Files.writeString(folder.resolve("patch"), patch);
+        shell("cd before; git init -q; git apply ../patch; rm -rf .git; cp ../annas/binary ../annas/large .");
+        assertThat(describe(folder.resolve("before"))).isEqualTo(describe(annas));
+        assertThat(anna.run("diff", "--patch", "--json", artifact + ":v2/plan", artifact)
+                        .out())
+                .contains("+plan")
+                .doesNotContain("long");
+    }
+
+    @Test
+    void a_pruned_version_stays_and_a_removed_one_goes() throws IOException {
+        takeTurns();
+        homes.tracker()
+                .intercept(request -> request.getTarget().endsWith("/versions/2")
+                        ? FakeTracker.problem(404, "version-not-found", "No such version.")
+                        : null);
+        try {
+            assertThat(failed(anna.run("get", artifact + ":v2/plan", "-o", "-")))
+                    .contains("--history");
+            assertThat(read(anna, artifact + ":v2/plan", "--history")).isEqualTo("plan 2\n");
+        } finally {
+            homes.tracker().away(false);
+        }
+
+        ok(anna.run("rm", artifact + ":v3"));
+        assertThat(failed(anna.run("get", "--history", artifact + ":v3/plan", "--json")))
+                .contains("not-in-history");
+        assertThat(keptBy(anna, "plan 3\n")).doesNotExist();
+        assertThat(read(anna, artifact + ":v2/train/c", "--history")).isEqualTo("c");
+        assertThat(keptBy(ben, "plan 3\n")).exists();
+        ok(ben.run("withdraw", "--forget", bens.toString()));
+        assertThat(keptBy(ben, "plan 3\n")).doesNotExist();
+    }
+
+    private Path keptBy(CommandLineRunner home, String text) throws IOException {
+        return home.home()
+                .resolve(
+                        "store/history",
+                        artifact.replace('/', '+'),
+                        new StreamHasher()
+                                .hash(Files.writeString(folder.resolve("sample"), text))
+                                .toString());
+    }
+
+    @Test
+    void damage_costs_only_its_entry() throws IOException {
+        takeTurns();
+        homes.stop(ben);
+        Path log = Files.writeString(keptBy(ben, "plan 3\n"), "plan X\n").resolveSibling("log");
+        Files.writeString(log, Files.readString(log).replace("\"number\":3", "\"number\":8") + "0123 torn");
+        homes.start(ben, "ben");
+
+        assertThat(failed(ben.run(
+                        "get",
+                        "--history",
+                        keptBy(ben, "plan 3\n").getFileName().toString())))
+                .contains("damaged");
+        assertThat(read(ben, artifact + ":v1/plan", "--history")).isEqualTo("plan");
+        assertThat(failed(ben.run("get", "--history", artifact + ":v2/plan")))
+                .contains("damaged", "versions " + artifact + "/plan");
+        String id = keptBy(ben, "plan 2\n").getFileName().toString().substring(0, 12);
+        assertThat(ben.run("versions", artifact + "/plan").out()).contains(id);
+        assertThat(read(ben, id, "--history")).isEqualTo("plan 2\n");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log.getParent())))
+                .isEqualTo("rwx------");
+    }
+
+    @Test
+    void an_update_says_how_to_get_back_a_replaced_file_and_a_discarded_edit() throws IOException {
+        Path got = folder.resolve("got.pdf");
+        String notes = "";
+        for (String text : List.of("first scan", "second scan")) {
+            ok(anna.run(
+                    "offer", Files.writeString(folder.resolve("scan.pdf"), text).toString(), "--readers", "ben"));
+            notes = ok(ben.run("get", "anna/scan.pdf", "-o", got.toString()));
+        }
+        assertThat(follow(ben, notes)).isEqualTo("first scan");
+
+        Files.writeString(bens.resolve("plan"), "never pushed");
+        assertThat(follow(ben, ok(get(ben, bens, "--force")))).isEqualTo("never pushed");
+        assertThat(ben.run("versions", artifact + "/plan").out()).contains("discarded");
+    }
+
+    @Test
+    void both_sides_of_a_conflict_are_kept_and_mine_is_not_pushed() throws IOException {
+        Files.writeString(annas.resolve("plan"), "by anna");
+        benPushesPlan();
+        assertThat(failed(get(anna, annas))).contains("--keep-both");
+        assertThat(ok(get(annaTyping("y"), annas))).contains("Keep both");
+        Files.writeString(annas.resolve("plan"), "again");
+        Files.delete(bens.resolve("plan"));
+        ok(push(ben, bens));
+        assertThat(get(anna, annas, "--keep-both", "--json").out()).contains("\"setAside\"", "plan (conflict, anna 2)");
+
+        assertThat(annas.resolve("plan (conflict, anna)")).hasContent("by anna");
+        assertThat(annas.resolve("plan (conflict, anna 2)")).hasContent("again");
+        ok(push(anna, annas, "--if-current"));
+        assertThat(latest()).isEqualTo(3);
+    }
+
+    @Test
+    void a_file_beyond_an_eighth_of_the_budget_is_named() throws IOException {
+        CommandLineRunner dora = homes.registered("dora");
+        Files.writeString(HomeFile.CONFIG.in(dora.home()), "history-size = \"1MiB\"\n", StandardOpenOption.APPEND);
+        homes.start(dora, "dora");
+        String notes = "";
+        for (String letter : List.of("a", "b")) {
+            Files.writeString(annas.resolve("fits"), letter.repeat(128 << 10));
+            Files.writeString(annas.resolve("model"), letter.repeat((128 << 10) + 1));
+            ok(push(anna, annas));
+            notes = ok(get(dora, folder.resolve("doras")));
+        }
+
+        assertThat(notes).contains("not kept: \"model\"\n");
+        assertThat(follow(dora, notes)).isEqualTo("a".repeat(128 << 10));
+        assertThat(failed(dora.run("get", "--history", artifact + ":v2"))).contains("lacks", "\"model\"");
+        assertThat(dora.run("versions", artifact + "/model").out()).containsPattern("v2 .* no");
+    }
+
+    @Test
+    void a_writers_large_download_is_cached_on_another_file_system() throws Exception {
+        Files.writeString(annas.resolve("ballast"), "x".repeat(5 << 20));
+        ok(push(anna, annas));
+        try (SmallDisk _ = SmallDisk.mount(Files.createDirectory(folder.resolve("disk")), 20_000)) {
+            Path copy = folder.resolve("disk/copy");
+            ok(ben.run("withdraw", "--forget", bens.toString()));
+            Folders.deleteRecursively(bens);
+            ok(get(ben, copy));
+            Files.writeString(copy.resolve("plan"), "mine");
+            Files.writeString(annas.resolve("test/a"), "hers");
+            ok(push(anna, annas));
+            ok(get(ben, copy));
+            Files.delete(copy.resolve("train/c"));
+            ok(push(ben, copy));
+        }
+
+        Map.of("plan", "plan", "test/a", "a", "train/c", "c")
+                .forEach((path, text) -> assertThat(read(ben, artifact + ":v2/" + path, "--history"))
+                        .isEqualTo(text));
+    }
+
+    @Test
+    void a_folder_comes_back_as_a_tar_stream() throws Exception {
+        takeTurns();
+        Files.writeString(folder.resolve("old.tar"), read(anna, artifact + ":v1/train"));
+        shell("tar xf old.tar");
+        assertThat(folder.resolve("train/d")).hasContent("d");
+    }
+}
