@@ -169,4 +169,15 @@ class WatchHoldsTest extends WatchFixture {
         history.restoreDeleted(copy, List.of("sub/b.txt"), NOBODY);
         assertThat(docs.resolve("sub/b.txt")).hasContent("bee");
     }
+
+    @Test
+    void a_likely_secret_that_is_published_may_move_but_not_multiply() throws Exception {
+        write("sub/.env", TOKEN);
+        watch(5);
+        Files.move(docs.resolve("sub"), docs.resolve("moved"));
+        awaitVersion(2, State.CURRENT);
+
+        write(".env", TOKEN);
+        awaitProblem("a likely secret");
+    }
 }

@@ -137,7 +137,8 @@ public final class PushCommand extends Command implements Resumable {
 
     @Option(
             names = "--strict",
-            description = "Push nothing if there is a warning, such as of an incomplete file or a likely secret.")
+            description =
+                    "Push nothing if a file looks incomplete or secret, or most are gone. Changed exclusions only warn.")
     boolean strict;
 
     @Option(names = "--if-current", description = "Push nothing if the tag's version has changes that PATH lacks.")

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanScreen;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.sharing.tree.share.StandIns;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,6 +54,7 @@ final class ChangeScreen implements ScanScreen {
     final List<String> newFindings = new ArrayList<>();
 
     private final List<Path> removed = new ArrayList<>();
+    private final Set<String> movedAway = new HashSet<>();
     private TreeEntry.@Nullable File upcoming;
     private boolean isPublished;
     private boolean isStalled;
@@ -103,10 +105,24 @@ final class ChangeScreen implements ScanScreen {
     @Override
     public void flagged(String path, boolean isCredential) {
         String finding = path + (isCredential ? " (a likely secret)" : " (its read access is restricted)");
-        if (!isPublished && !accepted.contains(finding) && newFindings.size() < MAX_REMEMBERED)
-            newFindings.add(finding);
+        if (!isPublished
+                && !accepted.contains(finding)
+                && newFindings.size() < MAX_REMEMBERED
+                && !hasMoved(path, finding)) newFindings.add(finding);
         if (unfinished.containsKey(path) && !accepted.contains(finding)) return; // judged when it is finished
         if (findings.size() < MAX_REMEMBERED || path.endsWith("/")) findings.add(finding);
+    }
+
+    /** Whether an accepted file of this name has just left its place. Like an edit of that file, this is nothing new. */
+    private boolean hasMoved(String path, String finding) {
+        String kind = finding.substring(path.length());
+        return !path.endsWith("/")
+                && accepted.stream()
+                        .filter(former -> former.endsWith(kind))
+                        .map(former -> former.substring(0, former.length() - kind.length()))
+                        .anyMatch(former -> TreePaths.name(former).equals(TreePaths.name(path))
+                                && Files.notExists(root.resolve(former))
+                                && movedAway.add(former));
     }
 
     /** Whether the listing has ended at an unfinished file that a version can neither lack nor keep. */

@@ -22,17 +22,19 @@ record BaseChange(BitSet own, List<PastUpdate.Change> sample) {
     static BaseChange between(BaseFiles former, BitSet formerOwn, BaseFiles next, boolean isPush) {
         BitSet own = new BitSet();
         List<PastUpdate.Change> written = new ArrayList<>();
+        List<PastUpdate.Change> added = new ArrayList<>();
         List<PastUpdate.Change> removed = new ArrayList<>();
         for (EntryPair pair : EntryPair.of(former.entries(), next.entries())) {
             boolean wasOwn = !(pair.former() instanceof TreeEntry.File file) || formerOwn.get(file.number());
             boolean isReceived = !isPush && !pair.isUnchanged();
             if (pair.next() instanceof TreeEntry.File file) own.set(file.number(), wasOwn && !isReceived);
-            List<PastUpdate.Change> sample = pair.next() == null ? removed : written;
+            List<PastUpdate.Change> sample = pair.next() == null ? removed : pair.former() == null ? added : written;
             if (!isReceived || !(pair.any() instanceof TreeEntry.File) || sample.size() == PastUpdate.MAX_SAMPLED)
                 continue;
             PastUpdate.Change change = PastUpdate.Change.of(pair);
             if (!Objects.equals(change.before(), change.after())) sample.add(change);
         }
+        written.addAll(added);
         return new BaseChange(own, written.isEmpty() ? removed : written);
     }
 

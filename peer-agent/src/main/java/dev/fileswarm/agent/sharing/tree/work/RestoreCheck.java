@@ -35,7 +35,7 @@ record RestoreCheck(WorkingCopy.State state, BaseFiles base, Path root) {
             List<PastUpdate.Change> standing = update.sample().stream()
                     .filter(change -> Objects.equals(change.after(), PastUpdate.Change.idOf(entryOf(change))))
                     .toList();
-            if (hasAny(standing) || (lost > 0 && hasResultOf(update))) break;
+            if ((hasAny(standing) && !isOverlaid(standing)) || (lost > 0 && hasResultOf(update))) break;
             for (PastUpdate.Change change : standing) isBackdated |= isBackdated(change);
             hasUndone |= !standing.isEmpty();
             lost++;
@@ -54,6 +54,16 @@ record RestoreCheck(WorkingCopy.State state, BaseFiles base, Path root) {
                     : Files.notExists(root.resolve(change.path()))) return true;
         }
         return false;
+    }
+
+    /** A backup that is copied over the folder leaves the added files, and takes all changed ones back in time. */
+    private boolean isOverlaid(List<PastUpdate.Change> changes) throws IOException, InterruptedException {
+        List<PastUpdate.Change> changed =
+                changes.stream().filter(change -> change.before() != null).toList();
+        for (PastUpdate.Change change : changed) {
+            if (!isBackdated(change)) return false;
+        }
+        return !changed.isEmpty();
     }
 
     /** Also where a later update, which is lost, has changed the file again. */

@@ -183,6 +183,7 @@ class PushRulesTest extends TwoWritersFixture {
         "2, mv annas old; mv backup annas",
         "5, rm -r annas; cp -a backup annas",
         "1, rm -r annas/*; cp -r backup/* annas",
+        "1, cp -a backup/. annas",
         "1, rm annas/chapter0; cp -p backup/plan annas"
     })
     void a_restored_backup_is_not_current_and_an_update_completes_it(int updates, String restore) throws Exception {
@@ -195,7 +196,8 @@ class PushRulesTest extends TwoWritersFixture {
         }
         shell(restore + "; echo mine > annas/new");
 
-        assertThat(failed(push(anna, annas, "--if-current", "--json"))).contains("not-current", "chapter0");
+        assertThat(failed(push(anna, annas, "--if-current", "--json")))
+                .contains("not-current", Files.exists(annas.resolve("chapter0")) ? "plan" : "chapter0");
         if (updates == 5) Files.delete(annas.resolve("plan")); // the record no longer knows its former text
         ok(get(anna, annas));
         ok(push(anna, annas, "--if-current"));
