@@ -114,7 +114,7 @@ final class WriterJob implements AutoCloseable {
         agent.useWriterKey(key);
         agent.goOn();
         resources.push(() -> agent.finishListings().forEach(caller.output()::warn));
-        keep(OwnAgent.serve(agent, home));
+        keep(OwnAgent.serve(agent, own));
         command.<Command>getCommand().invocation().becomeJob(home);
         return new CommandLine.RunLast().execute(parsed);
     }

@@ -3,9 +3,10 @@ package dev.fileswarm.agent.service;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.agent.service.gateway.MirrorOptions;
-import dev.fileswarm.agent.service.gateway.SignedLink;
+import dev.fileswarm.agent.service.gateway.NewLink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,16 +66,22 @@ public interface GatewayService {
     List<TrustProblem> checkTrust() throws AgentException, IOException;
 
     /**
-     * Signs a link to one offered file or one version of an artifact.
+     * Makes a link to an offered file, or to a path of an artifact.
      *
      * @throws AgentException with {@code GATEWAY_NOT_RUNNING} if the agent has no gateway
      */
-    SignedLink link(LinkRequest request) throws AgentException, IOException, InterruptedException;
+    NewLink link(LinkRequest request) throws AgentException, IOException, InterruptedException;
+
+    /** The links that have neither expired nor been revoked. Like the next method, it needs no running gateway. */
+    List<GuestLink> links() throws AgentException, IOException;
+
+    /** Revokes the link with this name or URL. */
+    GuestLink revoke(String word) throws AgentException, IOException;
 
     /** The error for an agent without a gateway. */
     static AgentException notRunning() {
         return ErrorCode.GATEWAY_NOT_RUNNING.exception(
                 "links need the gateway, which is not running",
-                Advice.of("start it: ").command("gateway --bind 0.0.0.0"));
+                Advice.of("add --start-gateway, or start it: ").command("gateway --bind 0.0.0.0"));
     }
 }

@@ -100,6 +100,8 @@ class PageTest {
         browser.await("input[type=search]").sendKeys("paula");
         browser.awaitUrl("?q=paula");
         browser.click(browser.await(ROW, FILM), "button[aria-label='Create link']");
+        browser.click("dialog button", "Create");
+        browser.await("dialog .qr-code");
         browser.await("dialog code", "http://127.0.0.1:");
         browser.await("dialog button[title='Copy link']");
         browser.confirm("Close");

@@ -314,7 +314,12 @@ class PrivateArtifactsTest {
                         .strip())
                 .getRawPath();
         assertThat(cluster.gateway("reader", link + "weights").body()).isEqualTo(PrivateCluster.text("v2"));
-        assertThat(cluster.anna.run("link", REFERENCE).err()).contains("--private " + REFERENCE);
+        String own = URI.create(
+                        cluster.anna.run("link", REFERENCE).expect(0).out().strip())
+                .getRawPath();
+        assertThat(cluster.gateway("anna", own + "weights").body()).isEqualTo(PrivateCluster.text("v2"));
+        assertThat(cluster.gateway("anna", WEIGHTS.formatted(SECRET)).statusCode())
+                .isEqualTo(404);
         OUTSIDERS.forEach(outsider -> assertThat(cluster.network
                         .home(outsider)
                         .run("link", REFERENCE, "--json")

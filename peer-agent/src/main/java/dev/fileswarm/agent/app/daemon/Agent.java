@@ -351,8 +351,10 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     @Override
-    public List<Share> withdraw(List<String> files) throws AgentException {
-        return held.withdraw(files, watches());
+    public List<Share> withdraw(List<String> files) throws AgentException, IOException {
+        List<Share> withdrawn = held.withdraw(files, watches());
+        services.gateways().unpin(files, withdrawn);
+        return withdrawn;
     }
 
     @Override

@@ -31,6 +31,7 @@ import dev.fileswarm.agent.sharing.history.History;
 import dev.fileswarm.agent.sharing.history.HistoryRecorder;
 import dev.fileswarm.agent.sharing.history.Restorer;
 import dev.fileswarm.agent.sharing.history.store.HistoryStore;
+import dev.fileswarm.agent.sharing.link.LinkStore;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.people.People;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
@@ -52,7 +53,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import org.jspecify.annotations.NullMarked;
 
-/** The parts of an agent that download: jobs, streams, trees, new History(restorer), subscriptions and the gateway. */
+/** The parts of an agent that download: jobs, streams, trees, history, subscriptions and the gateway. */
 @NullMarked
 record DownloadServices(
         JobManager jobs,
@@ -91,12 +92,14 @@ record DownloadServices(
                 new Transfers(storage.library(), finder, new PoolDialer(network.pool()), network.meetings(), line);
 
         IndexCache indexCache = opened.add(new IndexCache(StoreFile.INDEXES.in(settings.file(HomeFile.STORE))));
+        LinkStore links = new LinkStore(settings.file(HomeFile.STORE), InstantSource.system());
         HistoryRecorder recorder = new HistoryRecorder(
                 new HistoryStore(
                         settings.file(HomeFile.STORE),
                         settings.historyBytes(),
                         settings.reservedSpace(),
-                        InstantSource.system()),
+                        InstantSource.system(),
+                        links::pins),
                 storage.trees(),
                 network.artifacts());
         Restorer restorer = new Restorer(recorder);
@@ -119,6 +122,7 @@ record DownloadServices(
                 new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log),
                 settings.file(HomeFile.STORE)));
         LostVersions lostVersions = new LostVersions(network.tracker(), artifacts.lookup());
+        History history = new History(restorer, links);
         Trees trees = new Trees(
                 storage.trees(),
                 publisher,
@@ -127,6 +131,7 @@ record DownloadServices(
                 artifacts,
                 indexes,
                 new TreeEstimates(indexes, held),
+                history,
                 lostVersions,
                 network.duplicate(),
                 network.connectivity());
@@ -164,8 +169,10 @@ record DownloadServices(
                 storage.library(),
                 indexCache,
                 transfers,
-                network.pool());
+                network.pool(),
+                restorer,
+                links);
         return new DownloadServices(
-                jobs, streams, trees, new History(restorer), subscriptions, opened.add(new Gateways(settings, parts)));
+                jobs, streams, trees, history, subscriptions, opened.add(new Gateways(settings, parts)));
     }
 }

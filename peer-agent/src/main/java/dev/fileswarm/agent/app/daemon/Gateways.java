@@ -22,16 +22,22 @@ import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.PeopleService;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.GatewayUsage;
+import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
-import dev.fileswarm.agent.service.gateway.SignedLink;
+import dev.fileswarm.agent.service.gateway.NewLink;
+import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import dev.fileswarm.agent.sharing.download.reader.LocalData;
 import dev.fileswarm.agent.sharing.download.targets.OnDemandTransfers;
 import dev.fileswarm.agent.sharing.download.targets.Transfers;
+import dev.fileswarm.agent.sharing.history.Restorer;
+import dev.fileswarm.agent.sharing.link.LinkRecord;
+import dev.fileswarm.agent.sharing.link.LinkStore;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -61,7 +67,9 @@ public final class Gateways implements GatewayService, AutoCloseable {
             Library library,
             IndexCache indexes,
             Transfers transfers,
-            PeerPool pool) {}
+            PeerPool pool,
+            Restorer history,
+            LinkStore links) {}
 
     private record Running(
             GatewaySettings settings,
@@ -135,7 +143,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     parts.tracker().artifacts(),
                     settings.privateArtifacts(),
                     settings.released() ? TagReading.RELEASED : TagReading.NEWEST);
-            ArtifactReader artifacts = new ArtifactReader(served, reader, parts.indexes());
+            ArtifactReader artifacts = new ArtifactReader(served, reader, parts.indexes(), parts.history());
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
             List<PeerName> trusted = settings.trustedBy(agent.name());
@@ -144,11 +152,11 @@ public final class Gateways implements GatewayService, AutoCloseable {
             HubRoutes hub = new HubRoutes(artifacts, trusted, mirrors, times);
             List<Route> routes =
                     List.of(new FilesRoute(offers, reader, times), new ArtifactsRoute(artifacts, times), hub);
-            GatewayServer server = opened.add(GatewayServer.start(settings, token, routes));
+            Links links = new Links(parts.links(), token, offers, artifacts);
+            GatewayServer server = opened.add(GatewayServer.start(settings, token, links, routes));
             int port = server.port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
-            Links links = new Links(
-                    url, settings.url() == null && settings.bind().isLoopbackAddress(), token, offers, artifacts);
+
             Address address = new Address(url, port, folder.tokenFile());
             running = new Running(settings, address, links, reader, hub, server);
             return address;
@@ -209,10 +217,41 @@ public final class Gateways implements GatewayService, AutoCloseable {
     }
 
     @Override
-    public SignedLink link(LinkRequest request) throws AgentException, IOException, InterruptedException {
+    public NewLink link(LinkRequest request) throws AgentException, IOException, InterruptedException {
         Running gateway = running;
         if (gateway == null) throw GatewayService.notRunning();
-        return gateway.links().create(request);
+        GatewaySettings settings = gateway.settings();
+        return DiskProblems.explaining(() -> gateway.links()
+                .create(
+                        request,
+                        gateway.address().url(),
+                        settings.url() == null && settings.bind().isLoopbackAddress()));
+    }
+
+    @Override
+    public List<GuestLink> links() {
+        return parts.links().live().stream().map(LinkRecord::describe).toList();
+    }
+
+    @Override
+    public GuestLink revoke(String word) throws AgentException, IOException {
+        return parts.links().revoke(link -> word.equals(link.name()) || word.contains("/links/" + link.id())).stream()
+                .findFirst()
+                .map(LinkRecord::describe)
+                .orElseThrow(() -> ErrorCode.OFFER_NOT_FOUND.exception(
+                        "this machine has no such link",
+                        Advice.of("only a new token revokes a link of release 0.7.0 or earlier; list the others: ")
+                                .command("shares")));
+    }
+
+    /** Frees the files that links have pinned in what was withdrawn: in a version that a word names, and else in all of its artifact. */
+    void unpin(List<String> words, List<Share> withdrawn) throws IOException {
+        List<String> names = withdrawn.stream().map(Share::name).toList();
+        parts.links()
+                .unpin(version -> names.stream()
+                        .anyMatch(name -> name.equals(version.reference())
+                                || (name.startsWith(version.artifact() + ":")
+                                        && words.stream().noneMatch(name::endsWith))));
     }
 
     @Override

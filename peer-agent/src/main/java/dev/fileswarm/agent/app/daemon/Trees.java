@@ -37,6 +37,7 @@ import dev.fileswarm.agent.sharing.download.targets.LossWatch;
 import dev.fileswarm.agent.sharing.download.targets.LostVersions;
 import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
+import dev.fileswarm.agent.sharing.history.History;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
@@ -47,6 +48,7 @@ import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,6 +64,7 @@ record Trees(
         Artifacts artifacts,
         TreeIndexes indexes,
         TreeEstimates estimates,
+        History history,
         LostVersions lostVersions,
         DuplicateIdentity duplicate,
         Connectivity connectivity)
@@ -69,7 +72,9 @@ record Trees(
     @Override
     public PushReport push(PushRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
+        Instant start = Instant.now();
         PushReport report = DiskProblems.explaining(() -> watched.push(request, listener));
+        history.noteLinks(report.version(), start, listener);
         duplicate.awaitWarning().map(AgentEvent.Note::new).ifPresent(listener::on);
         connectivity
                 .checkSubscribers(report.version(), request.target().tag())

@@ -10,12 +10,10 @@ import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
-import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +27,6 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
     private static final long INDEX_TIMEOUT_SECONDS = 8;
 
     private static final int MAX_SEARCH_RESULTS = 1_000;
-    private static final Duration LINK_LIFETIME = Duration.ofHours(1);
 
     /** An offer, without the owner's address. */
     record OfferedFile(
@@ -75,21 +72,6 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         }
     }
 
-    /** What a link is for: an artifact's reference, or else the content id and name of a file. */
-    record LinkTarget(
-            @Nullable String artifact,
-            @Nullable String content,
-            @Nullable String name) {
-        LinkTarget {
-            if ((artifact == null) == (content == null))
-                throw new IllegalArgumentException("name an artifact or a file");
-        }
-
-        LinkRequest toRequest() {
-            return new LinkRequest(artifact, content, name, LINK_LIFETIME.toSeconds());
-        }
-    }
-
     void addTo(PageApi api) {
         api.query(
                 "files",
@@ -102,7 +84,7 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
                         .searchPaths(words, MAX_SEARCH_RESULTS)
                         .orElseThrow(BrowseRoutes::trackerTooOld));
         api.call("copies", Contents.class, contents -> copies.of(parse(contents.ids())));
-        api.call("gateway/links", LinkTarget.class, target -> agent.gateway().link(target.toRequest()));
+
         api.query("artifacts", monitor::artifacts);
         api.call("artifact", String.class, this::artifact);
         api.call("readers", String.class, this::readers);

@@ -35,6 +35,7 @@ public final class WebPage implements Extension {
     private final Path home;
     private final Path guarded;
     private final LimitStore limits;
+    private final GatewaySetup gateway;
     private final PageSessions sessions = new PageSessions(Clock.system());
     private final Set<String> sessionPaths = ConcurrentHashMap.newKeySet();
 
@@ -43,12 +44,19 @@ public final class WebPage implements Extension {
      *
      * @param guarded the folder that a session cannot touch: the home, or the one that contains it and other identities
      */
-    public WebPage(AgentService agent, AgentMonitor monitor, Path home, Path guarded, LimitStore limits) {
+    public WebPage(
+            AgentService agent,
+            AgentMonitor monitor,
+            Path home,
+            Path guarded,
+            LimitStore limits,
+            GatewaySetup gateway) {
         this.guarded = guarded;
         this.agent = agent;
         this.monitor = monitor;
         this.home = home;
         this.limits = limits;
+        this.gateway = gateway;
     }
 
     /** Asks a running agent for a URL that opens the page once, within the next minutes. */
@@ -73,6 +81,7 @@ public final class WebPage implements Extension {
         new FolderRoutes(agent, monitor, guard).addTo(api);
         new SubscriptionRoutes(agent.subscriptions(), guard).addTo(api);
         new PeopleRoutes(agent.people(), monitor).addTo(api);
+        new LinkRoutes(agent.gateway(), gateway).addTo(api);
     }
 
     private String openSession(Context context) {

@@ -11,6 +11,7 @@ public enum StoreFile {
     WORKING_COPIES("working-copies"),
     WATCHES("watches"),
     HISTORY("history"),
+    LINKS("links"),
     WITHDRAWN("withdrawn"),
     INDEXES("indexes"),
     STREAMS("streams"),

@@ -23,7 +23,11 @@ record ConfiguredLimits(Home home) implements LimitStore {
         Map<String, String> changes = new HashMap<>();
         if (limits.upBytesPerSecond() != null) changes.put("limit-up", format(limits.upBytesPerSecond()));
         if (limits.downBytesPerSecond() != null) changes.put("limit-down", format(limits.downBytesPerSecond()));
-        if (changes.isEmpty()) return;
+        if (!changes.isEmpty()) save(home, changes);
+    }
+
+    /** Changes settings on behalf of a running agent. */
+    static void save(Home home, Map<String, String> changes) throws AgentException, IOException {
         try {
             Config.read(home, Path.of(System.getProperty("user.home"))).set(changes);
         } catch (CommandFailure e) {

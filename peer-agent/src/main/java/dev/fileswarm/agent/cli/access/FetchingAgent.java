@@ -94,7 +94,7 @@ final class FetchingAgent {
                 Thread.sleep(OPENS_AFTER_MILLIS);
                 synchronized (this) {
                     if (isClosed) return;
-                    open = OwnAgent.serve(agent, invocation.home());
+                    open = OwnAgent.serve(agent, invocation);
                 }
                 agent.awaitStop();
                 synchronized (this) {

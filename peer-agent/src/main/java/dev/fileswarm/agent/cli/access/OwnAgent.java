@@ -157,9 +157,16 @@ public final class OwnAgent {
     }
 
     /** Opens the agent to other commands of the home and to the browser. */
-    public static LocalApi serve(Agent agent, Home home) throws IOException {
+    public static LocalApi serve(Agent agent, Invocation invocation) throws IOException {
+        Home home = invocation.home();
         Path guarded = Objects.requireNonNullElse(home.shared(), home.folder());
-        WebPage page = new WebPage(agent, agent.monitor(), home.folder(), guarded, new ConfiguredLimits(home));
+        WebPage page = new WebPage(
+                agent,
+                agent.monitor(),
+                home.folder(),
+                guarded,
+                new ConfiguredLimits(home),
+                new GuestGateway(invocation));
         return LocalApi.start(agent, home.file(HomeFile.AGENT_ADDRESS), page);
     }
 

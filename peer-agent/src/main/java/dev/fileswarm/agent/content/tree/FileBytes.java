@@ -24,6 +24,15 @@ public interface FileBytes {
         return (into, offset) -> SteadyFile.readOnce(file, into, offset);
     }
 
+    /** For a file that its user may edit. A read fails once it has changed. */
+    static FileBytes whileUnchanged(Path file) throws IOException {
+        FileIdentity identity = FileIdentity.of(file);
+        return (into, offset) -> {
+            SteadyFile.readOnce(file, into, offset);
+            if (!FileIdentity.of(file).equals(identity)) throw new IOException(file + " has changed");
+        };
+    }
+
     /** Returns whether the bytes were the content. If not, the last ones are withheld. Only a failure to write is an exception. */
     default boolean copy(ContentId content, OutputStream out) throws IOException {
         byte[] buffer = new byte[(int) Math.min(content.sizeBytes(), BUFFER_BYTES)];

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.gateway.http;
 import dev.fileswarm.agent.base.text.Advice;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,18 +14,18 @@ final class AccessControl {
 
     private final GatewaySettings settings;
     private final String token;
-    private final LinkSigner links;
+    private final Links links;
 
-    AccessControl(GatewaySettings settings, String token) {
+    AccessControl(GatewaySettings settings, String token, Links links) {
         this.settings = settings;
         this.token = token;
-        this.links = new LinkSigner(token);
+        this.links = links;
     }
 
     /** Returns the path that the request may read. */
     AdmittedPath admit(Exchange exchange) throws Refusal {
         List<String> path = exchange.parsePath();
-        if (!path.isEmpty() && path.getFirst().equals(LinkSigner.PREFIX)) return links.verify(path, Instant.now());
+        if (!path.isEmpty() && path.getFirst().equals(LinkSigner.PREFIX)) return links.admit(path);
         // A page of another site must not load a file as a script or an image, with the rights of the user's address.
         exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
         if (hasToken(exchange)) return AdmittedPath.unconfined(path);

@@ -1,18 +1,22 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.sharing.link.LinkRecord;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The path that a request may read.
  *
  * @param rootDepth how many segments after a version name the file or folder that the request must stay in; 0 for no such limit
+ * @param link null unless a stored link has admitted the request
  */
-record AdmittedPath(List<String> segments, int rootDepth) {
+record AdmittedPath(
+        List<String> segments, int rootDepth, @Nullable LinkRecord link) {
     AdmittedPath {
         segments = List.copyOf(segments);
     }
 
     static AdmittedPath unconfined(List<String> segments) {
-        return new AdmittedPath(segments, 0);
+        return new AdmittedPath(segments, 0, null);
     }
 }

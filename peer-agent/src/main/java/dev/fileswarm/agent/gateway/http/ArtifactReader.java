@@ -7,6 +7,9 @@ import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.download.reader.ContentReader;
+import dev.fileswarm.agent.sharing.history.PinnedFiles;
+import dev.fileswarm.agent.sharing.history.Restorer;
+import dev.fileswarm.agent.sharing.link.LinkRecord;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
@@ -17,18 +20,24 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves references and opens their trees for routes. Thread-safe. */
 public final class ArtifactReader {
     private final ServedArtifacts artifacts;
     private final ContentReader reader;
     private final IndexCache indexes;
+    private final Restorer history;
+    private final RecentAnswers<LinkRecord.Tree, ResolvedVersion> linkAnswers;
     private final RecentAnswers<Reference, ResolvedVersion> answers;
 
-    public ArtifactReader(ServedArtifacts artifacts, ContentReader reader, IndexCache indexes) {
+    public ArtifactReader(ServedArtifacts artifacts, ContentReader reader, IndexCache indexes, Restorer history) {
         this.artifacts = artifacts;
         this.reader = reader;
         this.indexes = indexes;
+        this.history = history;
+        this.linkAnswers = new RecentAnswers<>(artifacts::resolve, ResolvedVersion::cached);
         this.answers = new RecentAnswers<>(artifacts::resolve, ResolvedVersion::cached);
     }
 
@@ -42,13 +51,48 @@ public final class ArtifactReader {
         return answers.get(reference).version();
     }
 
+    /** The same for a request, whose link may have a version and rights of its own. */
+    ArtifactVersion resolve(Reference reference, LinkRecord.@Nullable Tree link) throws AgentException, IOException {
+        return link == null ? resolve(reference) : linkAnswers.get(link).version();
+    }
+
     /** Opens the tree of a version, fetching its index if necessary. */
     public OpenTree open(ArtifactVersion version) throws AgentException, IOException, InterruptedException {
+        return open(version, null);
+    }
+
+    /** The same for a request. Only a link that pins its files reads from history. */
+    OpenTree open(ArtifactVersion version, LinkRecord.@Nullable Tree link)
+            throws AgentException, IOException, InterruptedException {
+        boolean isPinned = link != null && link.isPinned();
         ScopedContent index = new ScopedContent(TreeId.parse(version.tree()).index(), version.scope());
-        TreeRequest tree = TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true);
-        IndexCache.Lease lease = indexes.open(tree, ContentId.parse(version.body()), file -> load(index, file));
-        // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
-        return new OpenTree(version, lease.index(), lease, reader.retain(index), reader);
+        ScopedContent body = new ScopedContent(ContentId.parse(version.body()), version.scope());
+        TreeRequest tree = requestFor(version);
+        IndexCache.Lease lease = indexes.open(tree, body.id(), file -> {
+            if (!isPinned || !history.restoreIndex(tree, file)) load(index, file);
+        });
+        try {
+            PinnedFiles pinned = isPinned ? PinnedFiles.open(history, tree).orElse(null) : null;
+            // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
+            return new OpenTree(
+                    version,
+                    lease.index(),
+                    lease,
+                    reader.retain(index),
+                    new TreeBody(body, lease.index(), reader, pinned));
+        } catch (IOException e) {
+            lease.close();
+            throw e;
+        }
+    }
+
+    /** See {@link PinnedFiles#findObstacle}. */
+    Optional<String> findObstacleToPinning(LinkRecord.Tree link) throws AgentException, IOException {
+        return PinnedFiles.findObstacle(history, requestFor(link.version()).at(link.path()));
+    }
+
+    private static TreeRequest requestFor(ArtifactVersion version) {
+        return TreeRequest.of(version, List.of(), List.of(), /* outsideLinks= */ true);
     }
 
     /** Reads an index through the chunk cache, which seeds it. Concurrent requests wait for it together, and one writes it. */

@@ -39,12 +39,12 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
             case 3 -> listVersions(exchange, reference(path, Reference.Tag.LATEST.name()));
             default -> {
                 Reference reference = reference(path, path.get(3));
-                ArtifactVersion version = reader.resolve(reference);
+                ArtifactVersion version = reader.resolve(reference, exchange.linkedTree());
                 Instant modified = reference.selector() instanceof Reference.Tag tag
                         ? times.of(
                                 String.join("/", PREFIX, version.owner(), version.name(), tag.name()), version.tree())
                         : version.time();
-                try (OpenTree tree = reader.open(version)) {
+                try (OpenTree tree = reader.open(version, exchange.linkedTree())) {
                     sendWithinRoot(exchange, tree, path.subList(4, path.size()), modified);
                 }
             }

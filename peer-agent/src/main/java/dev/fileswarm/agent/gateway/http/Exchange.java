@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.link.LinkRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLDecoder;
@@ -93,6 +94,11 @@ public final class Exchange {
     /** See {@link AdmittedPath}. */
     int rootDepth() {
         return path.rootDepth();
+    }
+
+    /** Null unless a stored link to an artifact has admitted the request. */
+    LinkRecord.@Nullable Tree linkedTree() {
+        return path.link() == null ? null : path.link().tree();
     }
 
     boolean hasTrailingSlash() {

@@ -38,7 +38,7 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /** Starts listening. A request goes to the first route that takes it. */
-    public static GatewayServer start(GatewaySettings settings, String token, List<Route> routes)
+    public static GatewayServer start(GatewaySettings settings, String token, Links links, List<Route> routes)
             throws AgentException {
         QueuedThreadPool threads = new QueuedThreadPool(16, 2);
         threads.setName("gateway");
@@ -49,7 +49,7 @@ public final class GatewayServer implements AutoCloseable {
         ServerConnector connector = connector(server, settings);
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(settings.bounds().connections(), server));
-        server.setHandler(new Dispatcher(new AccessControl(settings, token), settings.url(), routes));
+        server.setHandler(new Dispatcher(new AccessControl(settings, token, links), settings.url(), routes));
         Map<Integer, Long> requests = new ConcurrentHashMap<>();
         server.setRequestLog((_, response) -> requests.merge(response.getStatus(), 1L, Long::sum));
         try {

@@ -14,7 +14,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs and checks links of the form {@code /links/EXPIRY.SIGNATURE/PATH}. The signature covers the expiry and the start of the path
+ * Checks the links that release 0.7.0 and earlier have signed, of the form {@code /links/EXPIRY.SIGNATURE/PATH}. The signature covers the expiry and the start of the path
  * that names one file or one version. It is in the path, not the query, so that the relative links of a listing keep it.
  * With {@code EXPIRY.SIGNATURE.DEPTH}, it also covers that many names inside the version.
  */
@@ -34,17 +34,9 @@ final class LinkSigner {
         this.key = new SecretKeySpec(token.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
     }
 
-    /** Returns the encoded path of a link to {@code files/ID/NAME} or {@code artifacts/OWNER/NAME/VERSION[/PATH]}. */
-    String sign(List<String> scope, Instant expiry) {
-        String seconds = Long.toString(expiry.getEpochSecond());
-        int depth = scope.size() - SCOPE_LENGTHS.getOrDefault(scope.getFirst(), scope.size());
-        String grant = seconds + "." + signature(seconds, scope) + (depth == 0 ? "" : "." + depth);
-        return "/" + PREFIX + "/" + grant + "/" + encoded(scope);
-    }
-
     /** Checks a path that starts with {@link #PREFIX}, and returns the path that it grants. */
     AdmittedPath verify(List<String> path, Instant now) throws Refusal {
-        Refusal invalid = new Refusal(403, "this link is not valid", "copy the whole link, or ask for a new one");
+        Refusal invalid = Links.invalid();
         if (path.size() < 3) throw invalid;
         Matcher grant = GRANT.matcher(path.get(1));
         List<String> target = path.subList(2, path.size());
@@ -55,8 +47,8 @@ final class LinkSigner {
         String expected = signature(grant.group(1), target.subList(0, scopeLength + depth));
         if (!AccessControl.areEqual(expected, grant.group(2))) throw invalid;
         Instant expiry = Instant.ofEpochSecond(Long.parseLong(grant.group(1)));
-        if (!now.isBefore(expiry)) throw new Refusal(410, "this link expired at " + expiry, "ask for a new one");
-        return new AdmittedPath(target, depth);
+        if (!now.isBefore(expiry)) throw Links.expired(expiry);
+        return new AdmittedPath(target, depth, null);
     }
 
     private String signature(String expiry, List<String> scope) {

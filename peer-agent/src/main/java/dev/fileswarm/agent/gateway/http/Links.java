@@ -1,70 +1,159 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
-import dev.fileswarm.agent.service.gateway.SignedLink;
+import dev.fileswarm.agent.service.gateway.NewLink;
+import dev.fileswarm.agent.sharing.link.LinkRecord;
+import dev.fileswarm.agent.sharing.link.LinkStore;
+import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes signed links, each to one file, folder or version. Thread-safe. */
+/**
+ * Makes and checks links of the form {@code /links/ID/PATH}. The id is in the path, not the query, so that the relative links of a listing keep
+ * it. Thread-safe.
+ */
 public final class Links {
     private static final Duration MAX_LIFETIME = Duration.ofDays(365);
+    private static final int ID_BYTES = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
 
-    private final String baseUrl;
-    private final boolean isLoopback;
+    /** The segments of {@code artifacts/OWNER/NAME/VERSION}. */
+    private static final int VERSION_DEPTH = 4;
+
+    private final LinkStore store;
+    private final String tokenHash;
     private final LinkSigner signer;
     private final OfferedFiles offers;
     private final ArtifactReader reader;
 
-    /** Takes the URL of the gateway without a trailing slash, and whether it works only on this machine. */
-    public Links(String baseUrl, boolean isLoopback, String token, OfferedFiles offers, ArtifactReader reader) {
-        this.baseUrl = baseUrl;
-        this.isLoopback = isLoopback;
+    /** What a new link opens, and what its maker should know. */
+    private record Subject(
+            String name,
+            List<String> root,
+            boolean isFolder,
+            LinkRecord.@Nullable Tree tree,
+            @Nullable String caveat) {}
+
+    /** Revokes the links of any other token. */
+    public Links(LinkStore store, String token, OfferedFiles offers, ArtifactReader reader) throws IOException {
+        this.store = store;
+        this.tokenHash = Digest.sha256(token).toString();
         this.signer = new LinkSigner(token);
         this.offers = offers;
         this.reader = reader;
+        store.revoke(link -> !tokenHash.equals(link.tokenHash()));
     }
 
-    /** A tag is resolved now, so that the link does not grant the versions that are pushed later. */
-    public SignedLink create(LinkRequest request) throws AgentException, IOException, InterruptedException {
+    /** Takes the URL of the gateway without a trailing slash, and whether it works only on this machine. */
+    public NewLink create(LinkRequest request, String baseUrl, boolean isLoopback)
+            throws AgentException, IOException, InterruptedException {
         if (request.lifetimeSeconds() < 1 || request.lifetimeSeconds() > MAX_LIFETIME.toSeconds()) {
             throw ErrorCode.USAGE.exception(
                     "a link must last between 1 second and 365 days", "use a duration such as 10m, 1h or 7d");
         }
+        Subject subject =
+                request.artifact() == null ? ofFile(request) : ofArtifact(parse(request.artifact()), request.follow());
+        byte[] random = new byte[ID_BYTES];
+        RANDOM.nextBytes(random);
+        String id = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        String url = Stream.concat(
+                        Stream.of(baseUrl, LinkSigner.PREFIX, id),
+                        subject.root().stream().map(Exchange::encode))
+                .collect(Collectors.joining("/", "", subject.isFolder() ? "/" : ""));
         Instant expiry = Instant.now().plusSeconds(request.lifetimeSeconds()).truncatedTo(ChronoUnit.SECONDS);
-        String path = request.artifact() == null
-                ? signer.sign(fileScope(Objects.requireNonNull(request.content()), request.name()), expiry)
-                : signInVersion(parse(request.artifact()), expiry);
-        return new SignedLink(baseUrl + path, expiry, isLoopback);
+        LinkRecord link = new LinkRecord(id, tokenHash, expiry, url, subject.name(), subject.root(), subject.tree());
+        store.deleteExpired();
+        store.save(link);
+        return new NewLink(link.name(), url, expiry, isLoopback, subject.caveat());
     }
 
-    private List<String> fileScope(String content, @Nullable String name) throws AgentException, IOException {
-        OfferedFiles.File file = offers.find(content);
-        return List.of(FilesRoute.PREFIX, file.content().toString(), name == null ? file.name() : name);
+    private Subject ofFile(LinkRequest request) throws AgentException, IOException {
+        if (request.follow())
+            throw ErrorCode.USAGE.exception(
+                    "an offered file has no tag to follow",
+                    Advice.of("leave out --follow, or publish it with ").command("push"));
+        OfferedFiles.File file = offers.find(Objects.requireNonNull(request.content()));
+        String name = Objects.requireNonNullElse(request.name(), file.name());
+        return new Subject(
+                name,
+                List.of(FilesRoute.PREFIX, file.content().toString(), name),
+                /* isFolder= */ false,
+                null,
+                "it works only while a machine offers that file unchanged");
     }
 
-    private String signInVersion(PathReference target, Instant expiry)
+    /** Unless the link follows it, a tag is resolved now, so that the link does not open the versions that are pushed later. */
+    private Subject ofArtifact(PathReference target, boolean follows)
             throws AgentException, IOException, InterruptedException {
-        ArtifactVersion version = reader.artifacts().resolveForLink(target.version());
-        List<String> scope = new ArrayList<>(
-                List.of(ArtifactsRoute.PREFIX, version.owner(), version.name(), "v" + version.number()));
-        if (target.path().isEmpty()) return signer.sign(scope, expiry) + "/";
-        scope.addAll(List.of(target.path().split("/", -1)));
-        try (OpenTree tree = reader.open(version)) {
-            boolean isFile = tree.at(target.path()).index().isSingleFile();
-            return signer.sign(scope, expiry) + (isFile ? "" : "/");
+        if (follows && target.version().selector() instanceof Reference.Version)
+            throw ErrorCode.USAGE.exception(
+                    "--follow needs a tag, but " + target.version() + " is a version",
+                    "leave out the number, or name a tag");
+        LinkRecord.Tree tree = reader.artifacts().resolveForLink(target, follows);
+        ArtifactVersion version = tree.version();
+        boolean isFolder = true;
+        // Scripts append a name to the link of a public artifact, also if that is a single file.
+        if (!target.path().isEmpty() || (tree.isPrivate() && version.files() == 1)) {
+            try (OpenTree open = reader.open(version, tree)) {
+                TreeIndex view = open.at(target.path()).index();
+                isFolder = !view.isSingleFile();
+                String path = open.index().isSingleFile()
+                        ? view.ceiling("").orElseThrow().path()
+                        : view.rootPath();
+                tree = new LinkRecord.Tree(version, tree.tag(), path, tree.isPrivate(), tree.isPinned());
+            }
         }
+        String selector = Objects.requireNonNullElse(tree.tag(), "v" + version.number());
+        List<String> root = new ArrayList<>(List.of(ArtifactsRoute.PREFIX, version.owner(), version.name(), selector));
+        if (!tree.path().isEmpty()) root.addAll(List.of(tree.path().split("/", -1)));
+        Optional<String> obstacle = follows ? Optional.empty() : reader.findObstacleToPinning(tree);
+        return new Subject(
+                version.artifact() + ":" + String.join("/", root.subList(VERSION_DEPTH - 1, root.size())),
+                root,
+                isFolder,
+                tree,
+                obstacle.map(reason ->
+                                "it works only while a machine serves " + version.reference() + ", because " + reason)
+                        .orElse(null));
+    }
+
+    /** Checks a path that starts with {@code links}, and returns the path that it opens. */
+    AdmittedPath admit(List<String> path) throws Refusal {
+        LinkRecord link = path.size() < 2 ? null : store.find(path.get(1)).orElse(null);
+        if (link == null) return signer.verify(path, Instant.now());
+        List<String> target = path.subList(2, path.size());
+        if (Collections.indexOfSubList(target, link.root()) != 0) throw invalid();
+        if (!store.isLive(link)) throw expired(link.expires());
+        return new AdmittedPath(target, link.tree() == null ? 0 : link.root().size() - VERSION_DEPTH, link);
+    }
+
+    static Refusal invalid() {
+        return new Refusal(
+                403, "this link is not valid, or has been revoked", "copy the whole link, or ask for a new one");
+    }
+
+    static Refusal expired(Instant expiry) {
+        return new Refusal(410, "this link expired at " + expiry, "ask for a new one");
     }
 
     private static PathReference parse(String text) throws AgentException {

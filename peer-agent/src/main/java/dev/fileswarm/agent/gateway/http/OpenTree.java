@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.base.model.ScopedContent;
+import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
@@ -25,19 +25,19 @@ public final class OpenTree implements AutoCloseable {
     private final TreeIndex index;
     private final IndexCache.Lease lease;
     private final ContentReader.Retention cachedIndex;
-    private final ContentReader reader;
+    private final TreeBody body;
 
     OpenTree(
             ArtifactVersion version,
             TreeIndex index,
             IndexCache.Lease lease,
             ContentReader.Retention cachedIndex,
-            ContentReader reader) {
+            TreeBody body) {
         this.version = version;
         this.index = index;
         this.lease = lease;
         this.cachedIndex = cachedIndex;
-        this.reader = reader;
+        this.body = body;
     }
 
     public ArtifactVersion version() {
@@ -50,7 +50,7 @@ public final class OpenTree implements AutoCloseable {
 
     /** The same tree, of which only the file or folder at a path is visible. It needs no closing of its own. */
     OpenTree at(String path) throws AgentException {
-        return new OpenTree(version, TreeProblems.viewAt(index, path, version.reference()), lease, cachedIndex, reader);
+        return new OpenTree(version, TreeProblems.viewAt(index, path, version.reference()), lease, cachedIndex, body);
     }
 
     /** Returns the file or folder at a path, following links as long as they stay inside the tree. The root's path is empty. */
@@ -86,30 +86,30 @@ public final class OpenTree implements AutoCloseable {
             throws AgentException, IOException, InterruptedException {
         String name = TreePaths.name(exchange.path().getLast());
         new ServedFile(name, file.content(), modified)
-                .send(
-                        exchange,
-                        (offset, length, sink) -> reader.copy(body(), file.bodyOffset() + offset, length, sink));
+                .send(exchange, (offset, length, sink) -> copy(file.bodyOffset() + offset, length, sink));
     }
 
     /** Passes the bytes of a file of this tree to the sink, fetching them if necessary. */
     public void copy(TreeEntry.File file, ContentReader.Sink sink)
             throws AgentException, IOException, InterruptedException {
-        reader.copy(body(), file.bodyOffset(), file.sizeBytes(), sink);
+        copy(file.bodyOffset(), file.sizeBytes(), sink);
+    }
+
+    private void copy(long offset, long lengthBytes, ContentReader.Sink sink)
+            throws AgentException, IOException, InterruptedException {
+        if (lengthBytes > 0) body.copy(List.of(new ByteSpan(offset, offset + lengthBytes)), sink);
     }
 
     /** Answers with a folder of this tree as a tar archive. */
     void sendTar(Exchange exchange, TreeEntry.Folder folder, Instant modified)
             throws AgentException, IOException, InterruptedException {
-        new TarDownload(version, index(), folder, modified).send(exchange, reader);
-    }
-
-    private ScopedContent body() {
-        return new ScopedContent(index().body(), version.scope());
+        new TarDownload(version, index(), folder, modified).send(exchange, body);
     }
 
     @Override
     public void close() {
         cachedIndex.close();
         lease.close();
+        if (body.pinned() != null) body.pinned().close();
     }
 }

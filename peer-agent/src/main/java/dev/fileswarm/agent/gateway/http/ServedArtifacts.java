@@ -1,8 +1,9 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PathReference;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -10,6 +11,7 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.artifact.VersionLookup;
+import dev.fileswarm.agent.sharing.link.LinkRecord;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -20,6 +22,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,7 @@ public final class ServedArtifacts {
     private final ArtifactClient tracker;
     private final List<Reference> namedPrivate;
     private final TagReading reading;
+    private final Set<LinkRecord.Tree> refusedLinks = ConcurrentHashMap.newKeySet();
 
     private interface Lookup<T> {
         T run() throws AgentException, IOException;
@@ -53,15 +58,72 @@ public final class ServedArtifacts {
         return resolved;
     }
 
-    /** Resolves a reference for the gateway's own user, who is told why a version is not served. */
-    ArtifactVersion resolveForLink(Reference reference) throws AgentException, IOException {
-        ResolvedVersion resolved = artifacts.lookup().resolve(reference, reading);
+    /** Resolves a reference for the gateway's own user, who is told why it cannot be linked. */
+    LinkRecord.Tree resolveForLink(PathReference target, boolean follows) throws AgentException, IOException {
+        ResolvedVersion resolved = artifacts.lookup().resolve(target.version(), reading);
         Reference artifact = resolved.version().artifact();
-        if (isServed(resolved.version()) && (resolved.cached() || !isHidden(artifact))) return resolved.version();
-        throw ErrorCode.NOT_ALLOWED.exception(
-                artifact + " is private, and this gateway does not serve it",
-                "to serve it to all of the gateway's clients, restart the gateway with --private "
-                        + ShellWord.of(artifact));
+        boolean isPrivate = !isOpenToAll(resolved);
+        if (isPrivate && !isWriterOf(artifact))
+            throw ErrorCode.NOT_ALLOWED.exception(
+                    artifact + " is private, and only its owner and its writers can link it",
+                    "ask " + artifact.owner() + " for a link");
+        return new LinkRecord.Tree(
+                resolved.version().withoutCopyCount(),
+                follows ? target.version().selector().toString() : null,
+                target.path(),
+                isPrivate,
+                !follows);
+    }
+
+    /** Checks a link's privacy and its maker's rights again. Without the tracker, the last answer counts. */
+    ResolvedVersion resolve(LinkRecord.Tree link) throws AgentException, IOException {
+        Reference artifact = link.version().artifact();
+        ResolvedVersion resolved = versionOf(link);
+        boolean isAllowed = resolved.cached()
+                ? !refusedLinks.contains(link)
+                        && (isOpenToAll(resolved)
+                                || (link.isPrivate() && !artifacts.grants().isRevoked(artifact)))
+                : isOpenToAll(resolved) || (link.isPrivate() && isWriterOf(artifact));
+        if (!isAllowed) throw refuse(link);
+        refusedLinks.remove(link);
+        return resolved;
+    }
+
+    private ResolvedVersion versionOf(LinkRecord.Tree link) throws AgentException, IOException {
+        Reference.Selector selector =
+                link.tag() == null ? new Reference.Version(link.version().number()) : new Reference.Tag(link.tag());
+        try {
+            ResolvedVersion resolved =
+                    artifacts.lookup().resolve(link.version().artifact().withSelector(selector), reading);
+            if (link.tag() != null
+                    || resolved.version().tree().equals(link.version().tree())) return resolved;
+        } catch (AgentException e) {
+            boolean isPruned = e.code().equals(ProblemCode.VERSION_NOT_FOUND);
+            if (link.isPinned() && (isPruned || isOutage(e)))
+                return new ResolvedVersion(link.version(), !isPruned, null, null);
+            if (e.kind() != AgentException.Kind.NOT_FOUND) throw e;
+        }
+        throw refuse(link);
+    }
+
+    private Refusal refuse(LinkRecord.Tree link) {
+        refusedLinks.add(link);
+        return new Refusal(404, "the files of this link are no longer shared", "ask for a new link");
+    }
+
+    private boolean isOpenToAll(ResolvedVersion resolved) throws AgentException {
+        return isServed(resolved.version())
+                && (resolved.cached() || !isHidden(resolved.version().artifact()));
+    }
+
+    private boolean isWriterOf(Reference artifact) throws AgentException, IOException {
+        try {
+            artifacts.moves().requireWritable(PushTarget.parse(artifact.toString()));
+            return true;
+        } catch (AgentException e) {
+            if (isOutage(e)) throw e;
+            return false;
+        }
     }
 
     public List<ArtifactVersion> versions(Reference artifact, int limit) throws AgentException, IOException {

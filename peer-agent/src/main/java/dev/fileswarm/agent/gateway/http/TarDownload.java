@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.http;
 
-import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TarOutput;
@@ -10,7 +9,6 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.TreeProblems;
-import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.time.Instant;
@@ -19,7 +17,7 @@ import java.util.Optional;
 
 /** A folder of a tree as a tar archive, with the entries that {@code fileswarm get -o -} would write. */
 record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder folder, Instant modified) {
-    void send(Exchange exchange, ContentReader reader) throws AgentException, IOException, InterruptedException {
+    void send(Exchange exchange, TreeBody body) throws AgentException, IOException, InterruptedException {
         requireNoOutsideLink();
         // Weak, because the archive's entries get the time of the request.
         if (new Validators("W/\"" + version.tree() + "\"", modified).answerIfNotModified(exchange)) {
@@ -40,10 +38,7 @@ record TarDownload(ArtifactVersion version, TreeIndex index, TreeEntry.Folder fo
         String topFolder = index.rootPath().isEmpty() ? version.name() : TreePaths.name(index.rootPath());
         try {
             TarOutput tar = new TarOutput(index, filter, topFolder, exchange.body());
-            reader.copy(
-                    new ScopedContent(index.body(), version.scope()),
-                    filter.spansOf(index),
-                    Channels.newChannel(tar)::write);
+            body.copy(filter.spansOf(index), Channels.newChannel(tar)::write);
             tar.finish();
         } catch (InvalidIndexException e) {
             throw TreeProblems.of(e, version.reference());

@@ -32,6 +32,9 @@ final class HeldFiles implements Closeable {
     /** Up to this size, a file of a working copy that was touched is hashed to see whether it is still there. */
     private static final long MAX_HASHED_BYTES = 16 << 20;
 
+    /** No cache holds a larger file. */
+    private static final long MAX_VERIFIED_BYTES = 256 << 20;
+
     private final String artifact;
     private final Timeline timeline;
     private final PublishedBytes published;
@@ -81,6 +84,25 @@ final class HeldFiles implements Closeable {
         throw damaged(file);
     }
 
+    /** A place to read ranges from. A file too large to verify for each range is vouched for by its identity. */
+    Optional<FileBytes> locate(TreeEntry.File file) throws IOException {
+        for (Iterator<FileBytes> places = find(file).iterator(); places.hasNext(); ) {
+            FileBytes place = places.next();
+            if ((file.sizeBytes() > MAX_VERIFIED_BYTES && !isKept(file)) || place.has(file.content()))
+                return Optional.of(place);
+        }
+        return Optional.empty();
+    }
+
+    /** Whether history has the file, or will get it when it is superseded. */
+    boolean isSafeFromEdits(TreeEntry.File file) {
+        return isKept(file) || published.hasSafely(file);
+    }
+
+    private boolean isKept(TreeEntry.File file) {
+        return timeline.fileOf(file.content()).toFile().length() == file.sizeBytes();
+    }
+
     private AgentException damaged(TreeEntry.File file) {
         return ErrorCode.INTEGRITY.exception(
                 "this machine's copy of that state of " + TreePaths.quote(file.path())
@@ -92,9 +114,7 @@ final class HeldFiles implements Closeable {
     private Stream<FileBytes> find(TreeEntry.File file) {
         Path kept = timeline.fileOf(file.content());
         return Stream.<Supplier<Stream<FileBytes>>>of(
-                        () -> kept.toFile().length() == file.sizeBytes()
-                                ? Stream.of(FileBytes.of(kept))
-                                : Stream.empty(),
+                        () -> isKept(file) ? Stream.of(FileBytes.of(kept)) : Stream.empty(),
                         () -> published.find(file),
                         () -> checkouts().stream().flatMap(checkout -> findIn(checkout, file).stream()))
                 .flatMap(Supplier::get);
@@ -105,7 +125,7 @@ final class HeldFiles implements Closeable {
         if (file == null) return Optional.empty();
         try {
             DiskEntry found = checkout.base().comparerAt(checkout.path()).peek(new EntryPair(file, file));
-            FileBytes bytes = FileBytes.of(found.path());
+            FileBytes bytes = FileBytes.whileUnchanged(found.path());
             boolean isThere = found.recorded() != null
                     || (found.looksLike(file) && file.sizeBytes() <= MAX_HASHED_BYTES && bytes.has(file.content()));
             return isThere ? Optional.of(bytes) : Optional.empty();

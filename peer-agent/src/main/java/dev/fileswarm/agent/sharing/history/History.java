@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.history;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
@@ -13,6 +14,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.history.DeletedFile;
 import dev.fileswarm.agent.service.history.HeldVersion;
@@ -22,11 +24,14 @@ import dev.fileswarm.agent.service.history.Revival;
 import dev.fileswarm.agent.sharing.history.store.HistoryLog;
 import dev.fileswarm.agent.sharing.history.store.HistoryStore;
 import dev.fileswarm.agent.sharing.history.store.KeptFile;
+import dev.fileswarm.agent.sharing.history.store.Pin;
+import dev.fileswarm.agent.sharing.link.LinkStore;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,8 +48,10 @@ public final class History implements HistoryService {
     private final Restorer restorer;
     private final HistoryStore store;
     private final SharedTrees trees;
+    private final LinkStore links;
 
-    public History(Restorer restorer) {
+    public History(Restorer restorer, LinkStore links) {
+        this.links = links;
         this.restorer = restorer;
         this.store = restorer.recorder().store();
         this.trees = restorer.recorder().trees();
@@ -57,6 +64,21 @@ public final class History implements HistoryService {
                     artifact -> !trees.workingCopies().recordsOf(artifact).isEmpty());
         } catch (IOException e) {
             log.warn("cannot thin out history: {}", e.toString());
+        }
+    }
+
+    /** Names the links that still open files which a push has changed or dropped. */
+    public void noteLinks(ArtifactVersion pushed, Instant start, AgentListener listener) {
+        try {
+            for (Pin pin : store.pinsOfFilesKeptSince(pushed.artifact().toString(), start))
+                listener.on(new AgentEvent.Note(Advice.of("a link to "
+                                + Printable.escaped(
+                                        pin.version().reference() + (pin.path().isEmpty() ? "" : "/" + pin.path()))
+                                + " still opens files that this push changes or drops; to revoke it: ")
+                        .command("withdraw " + pin.name())
+                        .text()));
+        } catch (IOException e) {
+            listener.on(new AgentEvent.Note("cannot tell whether links still open former files: " + e.getMessage()));
         }
     }
 
@@ -197,6 +219,9 @@ public final class History implements HistoryService {
     @Override
     public boolean forget(String reference) throws AgentException, IOException {
         Reference parsed = parse(reference);
+        Reference artifact = parse(nameOf(parsed));
+        links.unpin(linked -> linked.artifact().equals(artifact)
+                && (!(parsed.selector() instanceof Reference.Version named) || named.number() == linked.number()));
         return parsed.selector() instanceof Reference.Version version
                 ? store.erase(nameOf(parsed), version.number())
                 : store.erase(nameOf(parsed));

@@ -216,8 +216,7 @@ class GatewayAccessTest {
             for (String other : List.of(
                     part.replace("a%20b/", ""),
                     part.replace("a%20b/", "a%20b-secret"),
-                    part.replace(".1/", "/"),
-                    file.replace(".3/", ".2/"))) {
+                    file.substring(0, file.lastIndexOf('/') + 1))) {
                 assertThat(gateway.get(other).statusCode()).as(other).isEqualTo(403);
             }
             for (String outside : List.of(links + "up", part + "..%2Fsecret", file + "/..%2F..%2Fnear")) {

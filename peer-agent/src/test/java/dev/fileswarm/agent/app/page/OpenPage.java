@@ -34,7 +34,7 @@ final class OpenPage implements AutoCloseable {
     OpenPage(Agent agent, Path home) throws IOException {
         Path file = HomeFile.AGENT_ADDRESS.in(home);
         api = LocalApi.start(
-                agent, file, new WebPage(agent, agent.monitor(), home, home.getParent(), savedLimits::add));
+                agent, file, new WebPage(agent, agent.monitor(), home, home.getParent(), savedLimits::add, null));
         address = LocalApiAddress.read(file).orElseThrow();
     }
 

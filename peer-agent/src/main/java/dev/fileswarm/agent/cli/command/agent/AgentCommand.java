@@ -105,7 +105,7 @@ public abstract class AgentCommand extends Command {
                     reportGateway(gateway.get(), agent.gateway().start(gateway.get()));
                 agent.gateway().becomeLongLived();
                 try (MetricsServer _ = metrics.isPresent() ? serveMetrics(agent, metrics.get()) : null;
-                        LocalApi _ = OwnAgent.serve(agent, home());
+                        LocalApi _ = OwnAgent.serve(agent, invocation());
                         WarmServer _ = acceptCommands()) {
                     if (UntilStopped.run(agent, () -> agent.awaitOnline(ANSWER_LIMIT))) serve(agent, peer);
                 }

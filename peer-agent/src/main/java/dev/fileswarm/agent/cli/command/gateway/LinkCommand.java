@@ -1,42 +1,44 @@
 package dev.fileswarm.agent.cli.command.gateway;
 
-import dev.fileswarm.agent.cli.access.ArtifactLookup;
-import dev.fileswarm.agent.cli.access.ContentResolver;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
+import dev.fileswarm.agent.cli.access.GuestGateway;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Times;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.GatewayService;
-import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
-import dev.fileswarm.agent.service.gateway.SignedLink;
+import dev.fileswarm.agent.service.gateway.NewLink;
 import java.io.IOException;
-import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints a signed link to the gateway. */
+/** Prints a link to the gateway. */
 @CommandLine.Command(
         name = "link",
-        description = "Print an expiring URL for one file, folder or artifact, with a QR code",
+        description = "Give a browser or phone a file or folder: print a URL and a QR code",
         footer = {
             "",
-            "The link needs neither Fileswarm nor the gateway's token, and works while this machine's gateway runs. A link",
-            "to a tag keeps the version that the tag has now. A link to a path opens nothing else of the artifact.",
+            "The link needs neither Fileswarm nor a password, and opens nothing else. It keeps the files as they were last pushed, also after later pushes. The owner and the writers can link a private artifact. It works while this machine's gateway runs; \"shares\" lists it, and \"withdraw\" revokes it.",
             "",
             "Examples:",
             "  fileswarm link talk.mp4",
             "  fileswarm link anna/docs/protocols",
+            "  fileswarm link ./docs --follow --expires 30d",
             "  fileswarm link anna/model:v7 --expires 3d"
         })
 public final class LinkCommand extends Command {
     @Parameters(
             index = "0",
             paramLabel = "REF|FILE",
-            description = "An artifact, OWNER/NAME/PATH inside one, or the name or id of an offered file.")
+            description =
+                    "An artifact, OWNER/NAME/PATH inside one, a pushed path, or the name or id of an offered file.")
     String target = "";
 
     @Option(
@@ -45,37 +47,45 @@ public final class LinkCommand extends Command {
             description = "How long the link works, such as 10m or 7d. Default: 1h.")
     String expires = "1h";
 
+    @Option(names = "--follow", description = "Always open what the tag has at that time.")
+    boolean follow;
+
+    @Option(
+            names = "--start-gateway",
+            description = "If no gateway runs, start one on all addresses, and remember that.")
+    boolean startGateway;
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
-        boolean hasPath = target.indexOf('/') != target.lastIndexOf('/');
-        if (hasPath && PathReference.tryParse(target).isEmpty()) {
-            throw CommandFailure.usage(
-                    target + " is not a path inside an artifact", "write OWNER/NAME/PATH, without \"..\"");
-        }
         long lifetimeSeconds = Times.parse("--expires", expires).toSeconds();
-        if (!agent().isRunning() && GatewayOptions.configured(invocation()).isEmpty())
-            throw GatewayService.notRunning();
-        GatewayService gateway = agent().start().gateway();
-        SignedLink link =
-                gateway.link(hasPath ? LinkRequest.ofArtifact(target, lifetimeSeconds) : lookUp(lifetimeSeconds));
-        output().line(link.url());
-        if (output().isForPerson()) QrCodes.draw(link.url(), output().columns()).forEach(output()::line);
-        output().note("expires at " + Times.local(link.expires().toString()));
-        if (link.loopback())
-            output().warn("this link works only on this machine; for others, run the gateway with --bind 0.0.0.0");
-        output().result(Map.of("url", link.url(), "expires", link.expires(), "loopback", link.loopback()));
+        LinkTarget subject = LinkTarget.of(invocation(), target);
+        boolean mayStart = startGateway || new Confirmation(invocation()).isInteractive();
+        if (!mayStart
+                && !agent().isRunning()
+                && GatewayOptions.configured(invocation()).isEmpty()) throw GatewayService.notRunning();
+        AgentService agent = agent().start();
+        LinkRequest request = subject.request(agent.trees(), lifetimeSeconds, follow);
+        try {
+            print(agent.gateway().link(request));
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.GATEWAY_NOT_RUNNING) || !mayStart) throw e;
+            GuestGateway gateway = new GuestGateway(invocation());
+            output().note("links need the gateway, this machine's web server. " + gateway.describe());
+            if (!startGateway && !new Confirmation(invocation()).ask("Start the gateway?")) throw e;
+            gateway.start(agent.gateway());
+            print(agent.gateway().link(request));
+        }
         return ExitStatus.OK;
     }
 
-    private LinkRequest lookUp(long lifetimeSeconds) throws IOException {
-        ArtifactLookup.Meaning meaning = new ArtifactLookup(invocation())
-                .interpret(target, () -> new ContentResolver(invocation()).resolve(target));
-        return switch (meaning) {
-            case ArtifactLookup.Meaning.Artifact artifact ->
-                LinkRequest.ofArtifact(artifact.reference().toString(), lifetimeSeconds);
-            case ArtifactLookup.Meaning.File file ->
-                LinkRequest.ofFile(
-                        file.found().content().toString(), file.found().name(), lifetimeSeconds);
-        };
+    private void print(NewLink link) {
+        output().line(link.url());
+        if (output().isForPerson()) QrCodes.draw(link.url(), output().columns()).forEach(output()::line);
+        output().note(Advice.of("expires at " + Times.local(link.expires().toString()) + "; to revoke it: ")
+                .command("withdraw " + link.name()));
+        if (link.caveat() != null) output().note(link.caveat());
+        if (link.loopback())
+            output().warn("this link works only on this machine; for others, run the gateway with --bind 0.0.0.0");
+        output().result(RecordFields.of(link));
     }
 }

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.sharing.offer.StoredShares;
 import dev.fileswarm.agent.sharing.tree.share.NamedTrees;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 @CommandLine.Command(
         name = "withdraw",
-        description = "Stop sharing files or artifacts",
+        description = "Stop sharing files or artifacts, or revoke links",
         footer = {
             "",
             "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, but a snapshot is deleted, and a watch ends. An unfinished download is cancelled, and its data is kept.",
@@ -58,7 +59,7 @@ public final class WithdrawCommand extends Command {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Name, path, folder, content id or id prefix, or artifact.")
+            description = "Name, path, folder, content id or id prefix, artifact, or a link's name or URL.")
     List<String> files = List.of();
 
     @Option(names = "--forget", description = "Also erase this machine's history of the artifact or version.")
@@ -66,6 +67,7 @@ public final class WithdrawCommand extends Command {
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
+        if (files.stream().anyMatch(GuestLink::isNamedBy)) return revokeLinks();
         if (!forget) return stopServing(Map.of());
         List<String> erased = eraseHistory();
         try {
@@ -75,6 +77,20 @@ public final class WithdrawCommand extends Command {
             output().result(Map.of("withdrawn", List.of(), "forgotten", erased));
             return ExitStatus.OK;
         }
+    }
+
+    private ExitStatus revokeLinks() throws IOException, AgentException, InterruptedException {
+        if (forget || !files.stream().allMatch(GuestLink::isNamedBy))
+            throw CommandFailure.usage(
+                    "links cannot be combined with files or --forget", "revoke them with a command of their own");
+        List<String> revoked = new ArrayList<>();
+        for (String word : files) {
+            GuestLink link = agent().call(agent -> agent.gateway().revoke(word));
+            output().done("revoked " + link.name() + ", which opened " + link.subject());
+            revoked.add(link.name());
+        }
+        output().result(Map.of("withdrawn", List.of(), "revoked", revoked));
+        return ExitStatus.OK;
     }
 
     /** A path stands for the artifacts that it is a working copy of. */
@@ -134,6 +150,7 @@ public final class WithdrawCommand extends Command {
         for (String path : watched)
             output().note(path + " is no longer watched; other machines keep and serve their copies");
         stillServed(withdrawn).forEach(output()::warn);
+        LinkRows.read(invocation()).noteThoseOf(withdrawn);
         if (!reachesTracker(agent().start()))
             output().note(
                             "the tracker is not answering, and will be told later; until then it may list what you withdrew");

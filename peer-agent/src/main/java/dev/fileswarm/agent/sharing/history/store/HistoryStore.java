@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
 import dev.fileswarm.protocol.content.ContentId;
@@ -21,13 +22,16 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +50,7 @@ public final class HistoryStore {
     private final long budgetBytes;
     private final DiskReserve.Size reserved;
     private final InstantSource time;
+    private final Supplier<List<Pin>> pins;
 
     @GuardedBy("this")
     private final HistoryClock clock;
@@ -66,12 +71,14 @@ public final class HistoryStore {
     private long addedPaths;
 
     /** Deletes what a killed agent has left half done. */
-    public HistoryStore(Path storeFolder, long budgetBytes, DiskReserve.Size reserved, InstantSource time)
+    public HistoryStore(
+            Path storeFolder, long budgetBytes, DiskReserve.Size reserved, InstantSource time, Supplier<List<Pin>> pins)
             throws IOException {
         this.root = StoreFile.HISTORY.in(storeFolder);
         this.budgetBytes = budgetBytes;
         this.reserved = reserved;
         this.time = time;
+        this.pins = pins;
         this.clock = new HistoryClock(root.resolve("clock.json"), time);
         Folders.deleteRecursively(root.resolve("scratch"));
     }
@@ -213,7 +220,7 @@ public final class HistoryStore {
         Path mark = root.resolve("thinned");
         long elapsedMillis = Math.abs(time.millis() - mark.toFile().lastModified());
         if (elapsedMillis < (addedPaths > 0 ? Retention.HOUR_MILLIS : Retention.DAY_MILLIS)
-                && (usage == null || usage.bytes() <= budgetBytes)) return;
+                && (addedPaths == 0 || usage == null || usage.bytes() <= budgetBytes)) return;
         thin(budgetBytes);
         for (HistoryFolder folder : folders()) {
             HistoryLog records = load(folder);
@@ -227,13 +234,49 @@ public final class HistoryStore {
 
     private synchronized void thin(long limitBytes) throws IOException {
         List<HistoryFolder> folders = folders();
-        List<HistoryLog> kept = Retention.apply(allRecords(), limitBytes, clock.millis());
+        List<HistoryLog> kept = Retention.apply(allRecords(), pinnedIds(), limitBytes, clock.millis());
         // The files go first, since a full disk has no room for a new log.
         for (int position = 0; position < folders.size(); position++)
             folders.get(position).sweep(kept.get(position));
         for (int position = 0; position < folders.size(); position++)
             replace(folders.get(position), kept.get(position));
         addedPaths = 0;
+    }
+
+    /** The references of the pinned versions, and the content ids of their kept files. */
+    private Set<String> pinnedIds() throws IOException {
+        Set<String> ids = new HashSet<>();
+        for (Pin pin : pins.get().stream()
+                .map(named -> new Pin("", named.version(), named.path()))
+                .distinct()
+                .toList()) {
+            ids.add(pin.version().reference());
+            ids.addAll(keptContentsOf(pin));
+        }
+        return ids;
+    }
+
+    /** The pins that hold files which were superseded since a time. */
+    public List<Pin> pinsOfFilesKeptSince(String artifact, Instant since) throws IOException {
+        List<Pin> found = new ArrayList<>();
+        for (Pin pin : pins.get()) {
+            if (!pin.isOf(artifact)) continue;
+            List<String> recent = records(artifact).files().stream()
+                    .filter(file ->
+                            file.timeMillis() >= since.toEpochMilli() && TreePaths.isWithin(file.path(), pin.path()))
+                    .map(KeptFile::content)
+                    .toList();
+            if (!recent.isEmpty() && !Collections.disjoint(keptContentsOf(pin), recent)) found.add(pin);
+        }
+        return found;
+    }
+
+    private Set<String> keptContentsOf(Pin pin) throws IOException {
+        try (Timeline timeline =
+                open(pin.version().owner() + "/" + pin.version().name())) {
+            return timeline.keptContentsOf(
+                    version -> version.number() == pin.version().number(), pin.path());
+        }
     }
 
     /** Erases an artifact's history, and returns whether it had any. */
@@ -247,11 +290,11 @@ public final class HistoryStore {
     public synchronized boolean erase(String artifact, long number) throws IOException {
         try (Timeline timeline = open(artifact)) {
             HistoryLog records = timeline.records();
-            Set<String> own = timeline.keptContentsOf(version -> version.number() == number);
+            Set<String> own = timeline.keptContentsOf(version -> version.number() == number, "");
             records.files().stream()
                     .filter(file -> file.version() == number && file.reason() != KeptFile.Reason.DISCARDED)
                     .forEach(file -> own.add(file.content()));
-            own.removeAll(timeline.keptContentsOf(version -> version.number() != number));
+            own.removeAll(timeline.keptContentsOf(version -> version.number() != number, ""));
             HistoryLog kept = records.keeping(
                     step -> records.steps().get(step).version().number() != number,
                     file -> !own.contains(records.files().get(file).content()));

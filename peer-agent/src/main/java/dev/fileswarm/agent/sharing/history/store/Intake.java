@@ -57,6 +57,10 @@ public final class Intake {
         this.artifact = artifact;
     }
 
+    public long maxTotalBytes() {
+        return store.budgetBytes() / INTAKE_SHARE;
+    }
+
     public boolean admits(long sizeBytes) {
         return sizeBytes <= store.budgetBytes() / FILE_SHARE && candidates.size() < Retention.MAX_PATHS / INTAKE_SHARE;
     }
@@ -85,7 +89,7 @@ public final class Intake {
         Map<ContentId, Path> staged = new HashMap<>();
         try (HistoryStore.Scratch scratch = store.scratch()) {
             long wantedBytes = Math.min(
-                    store.budgetBytes() / INTAKE_SHARE,
+                    maxTotalBytes(),
                     candidates.stream()
                             .mapToLong(candidate ->
                                     Retention.costOf(candidate.file().sizeBytes()))

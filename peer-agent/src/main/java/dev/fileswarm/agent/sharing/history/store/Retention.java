@@ -79,11 +79,23 @@ final class Retention {
         return total.bytes;
     }
 
-    /** Returns the logs in their order, with what stays. The last step of each always does. */
-    static List<HistoryLog> apply(List<HistoryLog> logs, long budgetBytes, long nowMillis) {
+    /** Returns the logs in their order, with what stays. The last step of each always does, and so do the pinned references and contents. */
+    static List<HistoryLog> apply(List<HistoryLog> logs, Set<String> pinnedIds, long budgetBytes, long nowMillis) {
         Set<List<Object>> intervals = new HashSet<>();
         List<Item> wanted = new ArrayList<>();
+        Set<Item> pinned = new HashSet<>();
         for (Item item : itemsOf(logs)) {
+            if (pinnedIds.contains(
+                    item.file() == null
+                            ? logs.get(item.log())
+                                    .steps()
+                                    .get(item.position())
+                                    .version()
+                                    .reference()
+                            : item.file().content())) {
+                pinned.add(item);
+                continue;
+            }
             long age = nowMillis - item.clockMillis();
             if (age > MAX_AGE_MILLIS) continue;
             long length = age < DAY_MILLIS ? HOUR_MILLIS : DAY_MILLIS;
@@ -96,13 +108,14 @@ final class Retention {
                             item.clockMillis() / length))) wanted.add(item);
         }
         wanted.sort(Comparator.comparing(Item::isLastTrace).thenComparingLong(Item::clockMillis));
+        wanted.addAll(pinned);
 
         List<BitSet> steps = logs.stream().map(_ -> new BitSet()).toList();
         List<BitSet> files = logs.stream().map(_ -> new BitSet()).toList();
         Total total = new Total();
         for (Item item : wanted.reversed()) {
             total.add(item);
-            if (total.bytes > budgetBytes || total.paths > MAX_PATHS) break;
+            if ((total.bytes > budgetBytes || total.paths > MAX_PATHS) && !pinned.contains(item)) break;
             (item.file() == null ? steps : files).get(item.log()).set(item.position());
         }
         return IntStream.range(0, logs.size())

@@ -137,12 +137,12 @@ public final class Timeline implements Closeable {
                 .iterator();
     }
 
-    /** The contents of the kept files that some of the listed versions have. */
-    Set<String> keptContentsOf(Predicate<ArtifactVersion> versions) throws IOException {
+    /** The contents of the kept files that some of the listed versions have at and below a path. */
+    Set<String> keptContentsOf(Predicate<ArtifactVersion> versions, String path) throws IOException {
         Set<String> kept = records.files().stream().map(KeptFile::content).collect(Collectors.toSet());
         Set<String> found = new HashSet<>();
         Map<String, String> unreported = new HashMap<>();
-        walk("", new Visitor() {
+        walk(path, new Visitor() {
             @Override
             public void restart(ArtifactVersion version) {
                 unreported.clear();

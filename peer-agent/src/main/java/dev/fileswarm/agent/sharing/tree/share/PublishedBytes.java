@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,20 +35,28 @@ public final class PublishedBytes implements EarlierBytes {
 
     @Override
     public Stream<FileBytes> find(TreeEntry.File wanted) {
-        return newestFirst.stream().flatMap(tree -> find(tree, wanted).stream());
+        return newestFirst.stream().flatMap(tree -> find(tree, wanted, /* onDisk= */ true).stream());
     }
 
-    private static List<FileBytes> find(SharedTree tree, TreeEntry.File wanted) {
+    private static List<FileBytes> find(SharedTree tree, TreeEntry.File wanted, boolean onDisk) {
         try (CopyHandle.Lease lease = tree.open()) {
             TreeEntry.File file = lease.copy().index().findEqual(wanted).orElse(null);
             if (file == null) return List.of();
             List<FileBytes> places = new ArrayList<>();
-            lease.copy().findUnchanged(file).map(FileBytes::of).ifPresent(places::add);
+            Optional<Path> unchanged = onDisk ? lease.copy().findUnchanged(file) : Optional.empty();
+            if (unchanged.isPresent()) places.add(FileBytes.whileUnchanged(unchanged.get()));
             if (tree.isCached()) tree.cache().find(lease.copy(), file).ifPresent(places::add);
             return places;
         } catch (IOException | UncheckedIOException e) {
             return List.of(); // the copy was withdrawn meanwhile
         }
+    }
+
+    /** Whether a copy has a file that its next push cannot lose: in a cache, a snapshot or a download. */
+    public boolean hasSafely(TreeEntry.File wanted) {
+        return newestFirst.stream()
+                .anyMatch(tree -> !find(tree, wanted, /* onDisk= */ tree.copy().origin() != TreeCopy.Origin.PUSHED)
+                        .isEmpty());
     }
 
     /** Creates a file that is never to be changed, without syncing it, and returns whether a copy had it. A snapshot's file is linked. */

@@ -15,6 +15,7 @@ import { post } from '/page/agent/api.js';
 import { useServed } from '/page/agent/lists.js';
 import { useAgent } from '/page/agent/state.js';
 import { ShareButtons } from '/page/browse/share.js';
+import { Links } from '/page/links/list.js';
 import { Folders } from '/page/sharing/folders.js';
 import { OfferDialog } from '/page/sharing/offer.js';
 import { PushDialog } from '/page/sharing/publish.js';
@@ -116,6 +117,7 @@ function Shared({ items, reload, onPush }) {
   return html`
     ${hasGateway && html`<${Notice}>The gateway's cache uses ${size(gatewayCacheBytes)}. Machines download from it too.<//>`}
     <${Watches} onPush=${onPush} onStop=${stopWatch} />
+    <${Links} />
     <div class="toolbar">
       <${SearchField} label="Search shared files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
       ${chosen.length > 0 && html`<${ActionButton} icon="close" action=${() => stopSharing(chosen)}>Stop sharing ${chosen.length} selected<//>`}

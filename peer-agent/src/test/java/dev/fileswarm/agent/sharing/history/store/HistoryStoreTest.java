@@ -41,6 +41,7 @@ class HistoryStoreTest {
     private HistoryStore store;
     private Map<String, String> files = Map.of();
     private long number;
+    private List<Pin> pins = List.of();
 
     @BeforeEach
     void open() throws IOException {
@@ -48,7 +49,7 @@ class HistoryStoreTest {
     }
 
     private void open(Path home, long budgetBytes) throws IOException {
-        store = new HistoryStore(home, budgetBytes, DiskReserve.Size.NONE, () -> now);
+        store = new HistoryStore(home, budgetBytes, DiskReserve.Size.NONE, () -> now, () -> pins);
     }
 
     private static TreeEntry.File entry(String path, String text) {
@@ -209,5 +210,20 @@ class HistoryStoreTest {
                 entry("pay", "a"), KeptFile.Reason.DELETED, null, file -> Files.exists(Files.writeString(file, "a")));
         intake.commit(0, true);
         assertThat(store.records(DOCS).isSourceFor(request)).isFalse();
+    }
+
+    @Test
+    void a_pin_outlasts_the_budget_and_the_thirty_days_for_its_path_only() throws Exception {
+        open(folder, 64 << 10);
+        push(Map.of("a", "linked", "b", "other"));
+        pins = List.of(new Pin("", store.records(DOCS).versions().getFirst(), "a"));
+        for (int save = 0; save < 30; save++) push(Map.of("a", "a" + save, "b", "b"));
+        for (int week = 0; week < 5; week++) pass(Duration.ofDays(7));
+        assertThat(Stream.of("linked", "other").filter(this::has)).containsExactly("linked");
+        assertThat(store.records(DOCS).versions()).hasSize(2);
+
+        pins = List.of();
+        pass(Duration.ofDays(1));
+        assertThat(has("linked")).isFalse();
     }
 }

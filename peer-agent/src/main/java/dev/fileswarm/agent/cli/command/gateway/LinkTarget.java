@@ -1,0 +1,79 @@
+package dev.fileswarm.agent.cli.command.gateway;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.access.ContentResolver;
+import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.PathReference;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.gateway.LinkRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** What the operand of {@code link} names: a path inside an artifact, an offered file, an artifact, or a path of a working copy. */
+record LinkTarget(Invocation invocation, String text) {
+    private static final Pattern LOCAL_PATH = Pattern.compile("(?s)\\.{1,2}|\\.{0,2}/.*|[^/]*/");
+
+    static LinkTarget of(Invocation invocation, String text) {
+        if (!LOCAL_PATH.matcher(text).matches()
+                && text.indexOf('/') != text.lastIndexOf('/')
+                && PathReference.tryParse(text).isEmpty())
+            throw CommandFailure.usage(
+                    text + " is not a path inside an artifact",
+                    "write OWNER/NAME/PATH, without \"..\", or ./PATH for a pushed file of this machine");
+        return new LinkTarget(invocation, text);
+    }
+
+    LinkRequest request(TreesService trees, long lifetimeSeconds, boolean follows) throws AgentException, IOException {
+        String reference = text;
+        if (LOCAL_PATH.matcher(text).matches()) {
+            reference = ofLocalPath(trees, follows);
+        } else if (PathReference.tryParse(text).isEmpty()) {
+            try {
+                if (new ArtifactLookup(invocation).interpret(text, () -> new ContentResolver(invocation).resolve(text))
+                        instanceof ArtifactLookup.Meaning.File(ContentResolver.Found file))
+                    return new LinkRequest(null, file.content().toString(), file.name(), lifetimeSeconds, follows);
+            } catch (CommandFailure e) {
+                if (e.status() != ExitStatus.NOT_FOUND || !Files.exists(localPath())) throw e;
+                reference = ofLocalPath(trees, follows);
+            }
+        }
+        return new LinkRequest(reference, null, null, lifetimeSeconds, follows);
+    }
+
+    private Path localPath() {
+        return invocation.surroundings().resolve(Path.of(text));
+    }
+
+    private String ofLocalPath(TreesService trees, boolean follows) throws AgentException, IOException {
+        Path path = localPath().toRealPath();
+        for (Path above = path; above != null; above = above.getParent()) {
+            FolderStatus folder =
+                    trees.foldersAt(above.toString()).stream().findFirst().orElse(null);
+            if (folder == null) continue;
+            if (Files.isDirectory(path) && !folder.parts().getFirst().coversFolder())
+                throw CommandFailure.usage(
+                        text + " has only a part of " + folder.artifact() + ", and its link would open the rest too",
+                        "link one file, or name OWNER/NAME/PATH");
+            FolderStatus.Part part = folder.parts().getLast();
+            return String.join(
+                    "/",
+                    folder.artifact() + ":" + (follows ? folder.tag() : "v" + part.version()),
+                    part.path(),
+                    above.relativize(path).toString());
+        }
+        throw new CommandFailure(
+                ErrorCode.FILE_NOT_FOUND,
+                text + " has not been pushed",
+                Advice.of("push it first, with --readers LIST to keep it private: ")
+                        .command("push " + ShellWord.of(text)));
+    }
+}

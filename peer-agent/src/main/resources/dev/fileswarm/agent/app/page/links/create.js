@@ -1,0 +1,98 @@
+// The dialog that makes a link for a guest, and starts the gateway if that is needed.
+
+import { Command } from '/kit/copy.js';
+import { Dialog } from '/kit/dialog.js';
+import { moment } from '/kit/format.js';
+import { Icon } from '/kit/icon.js';
+import { usePoll } from '/kit/poll.js';
+import { html, useState } from '/kit/preact.js';
+import { Notice } from '/kit/status.js';
+import { get, post, sentence } from '/page/agent/api.js';
+import { useAgent } from '/page/agent/state.js';
+
+/**
+ * @typedef {{artifact: string} | {content: string, name: string}} Target `artifact` is `OWNER/NAME:VERSION`, which a path may follow
+ * @typedef {{name: string, url: string, expires: string, subject: string, loopback?: boolean, caveat?: ?string}} Link
+ */
+
+const HOUR_SECONDS = 3600;
+const LIFETIME_HOURS = { '1 hour': 1, '1 day': 24, '7 days': 7 * 24, '30 days': 30 * 24, '1 year': 365 * 24 };
+
+/** The margin that the QR standard asks for, in modules. */
+const QUIET_ZONE = 4;
+
+/** @param {{target: Target, compact?: boolean}} props */
+export function LinkButton({ target, compact = false }) {
+  const [isOpen, setOpen] = useState(false);
+  return html`
+    <button type="button" class=${compact ? 'quiet small' : ''} aria-label="Create link" title="Create link" onClick=${() => setOpen(true)}>
+      <${Icon} name="link" />${!compact && 'Create link'}
+    </button>
+    ${isOpen && html`<${CreateLinkDialog} target=${target} onClose=${() => setOpen(false)} />`}
+  `;
+}
+
+/** @param {{target: Target, onClose: () => void}} props */
+function CreateLinkDialog({ target, onClose }) {
+  const { hasGateway } = useAgent();
+  const { data: setup } = usePoll((signal) => get('gateway/setup', signal), Infinity);
+  const [link, setLink] = useState(/** @type {?Link} */ (null));
+  const [problem, setProblem] = useState('');
+  if (link) return html`<${LinkDialog} link=${link} onClose=${onClose} />`;
+
+  /** @param {FormData} fields */
+  async function create(fields) {
+    const follow = fields.has('follow');
+    const wanted = follow && 'artifact' in target ? { artifact: target.artifact.replace(/:[^/]*/, ':latest') } : target;
+    try {
+      if (!hasGateway) await post('gateway/start', true);
+      const made = await post('gateway/links', { ...wanted, follow, lifetimeSeconds: Number(fields.get('hours')) * HOUR_SECONDS });
+      setLink({ ...made, subject: subjectOf(wanted) });
+    } catch (error) {
+      setProblem(/** @type {Error} */ (error).message);
+    }
+  }
+
+  const actions = html`
+    <button type="button" onClick=${onClose}>Cancel</button>
+    <button type="submit" class="primary" disabled=${!hasGateway && !setup}>${hasGateway ? 'Create' : 'Start gateway and create'}</button>
+  `;
+  return html`<${Dialog} title="Create link" onClose=${onClose} onSubmit=${create} actions=${actions}>
+    <p class="wrap">Anyone with the link can open <bdi>${subjectOf(target)}</bdi>, and nothing else.</p>
+    <label class="field">
+      Expires after
+      <select name="hours">${Object.entries(LIFETIME_HOURS).map(([label, hours]) => html`<option value=${hours}>${label}</option>`)}</select>
+    </label>
+    ${'artifact' in target && html`<label class="option"><input type="checkbox" name="follow" />Always open the latest version</label>`}
+    ${!hasGateway && setup && html`<${Notice} tone="warning" title="Links need the gateway, this machine's web server">${setup.exposure}<//>`}
+    ${problem && html`<${Notice} tone="danger">${problem}<//>`}
+  <//>`;
+}
+
+/** @param {Target} target */
+function subjectOf(target) {
+  return 'artifact' in target ? target.artifact : target.name;
+}
+
+/** @param {{link: Link, onClose: () => void}} props */
+export function LinkDialog({ link, onClose }) {
+  return html`<${Dialog} title="Link" onClose=${onClose} actions=${html`<button type="button" onClick=${onClose}>Close</button>`}>
+    <p class="wrap">It opens <bdi>${link.subject}</bdi> until ${moment(link.expires)}. You can revoke it under Sharing.</p>
+    <${QrCode} text=${link.url} />
+    <${Command} text=${link.url} label="Copy link" />
+    ${link.caveat && html`<${Notice}>${sentence(link.caveat)}<//>`}
+    ${link.loopback && html`<${Notice} tone="warning">The gateway listens on loopback, so the link works on this machine only.<//>`}
+  <//>`;
+}
+
+/** @param {{text: string}} props */
+function QrCode({ text }) {
+  const { data: rows } = usePoll((signal) => /** @type {Promise<string[]>} */ (post('qr-code', text, { signal })), Infinity, [text]);
+  if (!rows?.length) return null;
+  const side = rows.length + 2 * QUIET_ZONE;
+  const modules = rows.flatMap((row, y) => [...row].map((bit, x) => (bit === '1' ? `M${x + QUIET_ZONE} ${y + QUIET_ZONE}h1v1h-1z` : '')));
+  return html`<svg class="qr-code" role="img" aria-label="QR code of the link" viewBox=${`0 0 ${side} ${side}`} shape-rendering="crispEdges">
+    <rect width=${side} height=${side} fill="#fff" />
+    <path d=${modules.join('')} fill="#000" />
+  </svg>`;
+}

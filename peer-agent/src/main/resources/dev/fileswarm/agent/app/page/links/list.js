@@ -1,0 +1,51 @@
+// The links that this machine has given to guests.
+
+import { confirmAction } from '/kit/dialog.js';
+import { moment } from '/kit/format.js';
+import { Name } from '/kit/name.js';
+import { usePoll } from '/kit/poll.js';
+import { html, useState } from '/kit/preact.js';
+import { Card } from '/kit/shell.js';
+import { Table } from '/kit/table.js';
+import { get, post } from '/page/agent/api.js';
+import { LinkDialog } from '/page/links/create.js';
+import { ActionButton } from '/page/widgets.js';
+
+/** @import { Link } from '/page/links/create.js' */
+
+const REFRESH_MILLIS = 3000;
+
+export function Links() {
+  const { data: links, reload } = usePoll((signal) => get('gateway/links', signal), REFRESH_MILLIS);
+  const [shown, setShown] = useState(/** @type {?Link} */ (null));
+  if (!links?.length) return null;
+
+  /** @param {Link} link */
+  async function revoke({ name, subject }) {
+    if (!(await confirmAction({ title: 'Revoke this link?', text: `It will no longer open ${subject}.`, action: 'Revoke', danger: true }))) return;
+    await post('gateway/links/revoke', name);
+    reload();
+  }
+
+  /** @type {import('/kit/table.js').Column<Link>[]} */
+  const columns = [
+    { key: 'subject', label: 'Opens', sort: (link) => link.subject, render: (link) => html`<${Name} icon="link" text=${link.subject} />` },
+    { key: 'expires', label: 'Expires', width: '13rem', from: 600, sort: (link) => link.expires, render: (link) => moment(link.expires) },
+    {
+      key: 'actions',
+      label: 'Actions',
+      width: '10rem',
+      actions: true,
+      render: (link) => html`
+        <button type="button" class="small" onClick=${() => setShown(link)}>Show</button>
+        <${ActionButton} kind="small" action=${() => revoke(link)}>Revoke<//>
+      `,
+    },
+  ];
+  return html`
+    <${Card} title="Links" flush>
+      <${Table} label="Links" rows=${links} rowKey=${(/** @type {Link} */ link) => link.name} columns=${columns} />
+    <//>
+    ${shown && html`<${LinkDialog} link=${shown} onClose=${() => setShown(null)} />`}
+  `;
+}

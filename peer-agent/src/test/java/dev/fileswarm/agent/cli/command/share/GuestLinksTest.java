@@ -1,0 +1,141 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.sharing.link.LinkStore;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A link works until it expires or is revoked, and opens only what it names. */
+@Tag("slow")
+class GuestLinksTest extends TwoWritersFixture {
+    private static HttpResponse<String> fetch(String url, String... headers) throws Exception {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(URI.create(url.replaceFirst("//[^/]+:", "//127.0.0.1:")));
+            return client.send(
+                    (headers.length == 0 ? request : request.headers(headers)).build(),
+                    HttpResponse.BodyHandlers.ofString());
+        }
+    }
+
+    private static String link(CommandLineRunner home, String... arguments) {
+        Ran ran = run(home, arguments, "link", "--start-gateway");
+        assertThat(ok(ran)).doesNotContain("works only");
+        return ran.out().strip();
+    }
+
+    private static void awaitStatus(String url, int status) {
+        await().untilAsserted(() -> assertThat(fetch(url).statusCode()).isEqualTo(status));
+    }
+
+    @Test
+    void a_private_folder_outlasts_pushes_pruning_and_a_restart_until_it_is_revoked() throws Exception {
+        CommandLineRunner cleo = homes.online("cleo");
+        Path lab = new TestTree()
+                .file("other", "hidden")
+                .folder("out")
+                .file("out/a", "first")
+                .file("out/large", "x".repeat((1 << 20) + 1))
+                .file("out/z", "last")
+                .writeFolder(folder.resolve("lab"));
+        ok(cleo.run("push", lab.toString(), "--readers", "ben"));
+        assertThat(failed(cleo.run("link", "cleo/lab"))).contains("--start-gateway");
+        Ran ran = new CommandLineRunner(cleo.home().getParent())
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .onTerminal()
+                .typing("y\n")
+                .run("link", lab.resolve("out").toString());
+        assertThat(ok(ran)).contains("Every device", "not encrypted");
+        String url = ran.out().lines().findFirst().orElseThrow();
+        String following = link(cleo, "cleo/lab/out/a", "--follow");
+
+        for (int save = 0; save < 20; save++) {
+            Files.writeString(lab.resolve("out/a"), "save " + save);
+            assertThat(ok(cleo.run("push", lab.toString(), "--keep", "2")).contains("still opens"))
+                    .isEqualTo(save == 0);
+        }
+        homes.stop(cleo);
+        Folders.deleteRecursively(cleo.home().resolve("store/indexes"));
+        homes.start(cleo, "cleo");
+
+        assertThat(cleo.run("versions", "lab").out()).doesNotContain("v1 ");
+        assertThat(fetch(url + "a", "Range", "bytes=1-3").body()).isEqualTo("irs");
+        assertThat(fetch(url + "?format=tar").body()).contains("first", "last").doesNotContain("hidden");
+        assertThat(fetch(following).body()).isEqualTo("save 19");
+        assertThat(fetch(url.replace("/out/", "/other")).statusCode()).isEqualTo(403);
+        assertThat(fetch(
+                                following.replaceFirst("/links/[^/]+", ""),
+                                "Authorization",
+                                "Bearer "
+                                        + cleo.run("gateway", "--print-token")
+                                                .out()
+                                                .strip())
+                        .statusCode())
+                .isEqualTo(404);
+        assertThat(failed(ben.run("link", "cleo/lab", "--start-gateway"))).contains("only its owner and its writers");
+        assertThat(cleo.run("shares", "--json").out()).contains(url, following);
+
+        ok(cleo.run("withdraw", url));
+        assertThat(fetch(url + "a").statusCode()).isEqualTo(403);
+        assertThat(fetch(following).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void a_private_offer_is_linked_as_its_file() throws Exception {
+        Files.writeString(anna.home().resolveSibling("Pay slip.txt"), "figures");
+        ok(anna.run("offer", "Pay slip.txt", "--readers", "ben"));
+
+        assertThat(fetch(link(anna, "Pay slip.txt")).body()).isEqualTo("figures");
+    }
+
+    @Test
+    void each_request_checks_privacy_and_the_makers_rights() throws Exception {
+        String whilePublic = link(ben, artifact + "/plan", "--follow");
+        awaitStatus(whilePublic, 200);
+        ok(push(anna, annas, "--readers", "ben"));
+        awaitStatus(whilePublic, 404);
+
+        ok(get(ben, bens));
+        String asWriter = link(ben, artifact + "/plan");
+        awaitStatus(asWriter, 200);
+        ok(anna.run("writers", artifact, "remove", "ben"));
+        awaitStatus(asWriter, 404);
+    }
+
+    @Test
+    void removing_or_withdrawing_its_subject_frees_a_links_files() throws Exception {
+        String first = link(anna, artifact + "/plan");
+        Files.writeString(annas.resolve("plan"), "second");
+        ok(push(anna, annas));
+        link(anna, artifact + "/plan");
+        ok(anna.run("rm", artifact + ":v1"));
+        awaitStatus(first, 404);
+
+        assertThat(ok(anna.run("withdraw", annas.toString()))).contains("withdraw link:");
+        assertThat(new LinkStore(anna.home().resolve("store"), InstantSource.system()).pins())
+                .noneMatch(pin -> pin.version().artifact().toString().equals(artifact));
+    }
+
+    @Test
+    void it_says_so_if_it_cannot_pin() throws IOException {
+        Files.writeString(annas.resolve("plan"), "second");
+        ok(push(anna, annas));
+
+        assertThat(ok(ben.run("link", artifact, "--start-gateway")))
+                .contains("works only while a machine serves " + artifact + ":v2");
+    }
+}
