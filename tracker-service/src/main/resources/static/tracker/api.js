@@ -11,7 +11,7 @@ import { Store } from '/kit/store.js';
 /** @typedef {{name: string, bannedAt: string}} Ban */
 /** @typedef {{name: string, owner: string, content: string, size: number, online: boolean, agentless?: boolean, offeredAt: string}} Offer */
 /** @typedef {{holders: number, completeHolders: number}} Content */
-/** @typedef {{number: number, size: number, files: number, time: string, message: string, completeCopies: number}} Version */
+/** @typedef {{owner: string, attributes?: Record<string, string>, number: number, size: number, files: number, time: string, message: string, completeCopies: number}} Version */
 /** @typedef {{name: string, version: Version}} Tag */
 /** @typedef {{owner: string, name: string, latest?: Tag, newest?: Version, private?: boolean}} Artifact */
 /** @typedef {'failed' | 'unhealthy' | 'live' | 'staged' | 'downloading' | 'waiting' | 'offline'} SubscriberState `unhealthy` comes from `withHealth` */

@@ -6,7 +6,8 @@ import { Icon } from '/kit/icon.js';
 import { html } from '/kit/preact.js';
 import { href, navigate } from '/kit/router.js';
 import { Card, ViewHeader } from '/kit/shell.js';
-import { Empty } from '/kit/status.js';
+import { Empty, Notice } from '/kit/status.js';
+import { pushedBy } from '/kit/version.js';
 import { removeArtifact } from './actions.js';
 import { statusOf, token } from './api.js';
 import { Archives } from './archives.js';
@@ -27,6 +28,7 @@ const COLUMNS = [
     sort: (version) => version.number,
     render: (version) => html`<b class="version">v${version.number}</b><bdi class="muted">${version.message}</bdi>`,
   },
+  { key: 'writer', label: 'Pushed by', width: '9rem', sort: pushedBy, render: pushedBy },
   ...versionColumns((/** @type {Version} */ version) => version),
 ];
 
@@ -63,6 +65,8 @@ export function ArtifactView({ owner, name }) {
     <//>
     ${token.value && html`<${Readers} owner=${owner} name=${name} />`}
     <${Archives} owner=${owner} name=${name} />
+    ${versions.items.some((/** @type {Version} */ version) => version.completeCopies === 0) &&
+    html`<${Notice}>A download of a version with no copy waits until a machine serves it. The machine that pushed it may still have it in its history.<//>`}
     <${Card} title="Versions" flush>
       <${ListTable}
         label="Versions"

@@ -253,7 +253,7 @@ class TrackerPageTest {
         browser.assertPresentable("artifacts");
 
         browser.click(ROW + " a", "ann/manual");
-        browser.await(ROW, "第一版 <i>draft</i>");
+        assertThat(browser.await(ROW, "第一版 <i>draft</i>").getText()).contains("ann");
         browser.await(ROW, "No subscribers");
         ann.run(
                         "subscribe",
