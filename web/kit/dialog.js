@@ -11,9 +11,12 @@ import { Store, useStore } from './store.js';
  * @property {View} text the consequences
  * @property {string} action the label of the confirming button, a verb
  * @property {boolean} [danger]
+ * @property {string} [alternative] the label of a safer way, which is then the main button
  */
 
-const pending = new Store(/** @type {(Question & {resolve: (isConfirmed: boolean) => void}) | null} */ (null));
+/** @typedef {'cancel' | 'action' | 'alternative'} Answer */
+
+const pending = new Store(/** @type {(Question & {resolve: (answer: Answer) => void}) | null} */ (null));
 
 /**
  * A dialog that is open while it is mounted.
@@ -59,8 +62,18 @@ export function Dialog({ title, onClose, onSubmit, actions, wide = false, childr
  * @param {Question} question
  * @returns {Promise<boolean>}
  */
-export function confirmAction(question) {
-  pending.value?.resolve(false);
+export async function confirmAction(question) {
+  return (await chooseAction(question)) === 'action';
+}
+
+/**
+ * The same for a question with an alternative.
+ *
+ * @param {Question} question
+ * @returns {Promise<Answer>}
+ */
+export function chooseAction(question) {
+  pending.value?.resolve('cancel');
   return new Promise((resolve) => {
     pending.value = { ...question, resolve };
   });
@@ -71,17 +84,18 @@ export function Confirmation() {
   const question = useStore(pending);
   if (!question) return null;
 
-  /** @param {boolean} isConfirmed */
-  const answer = (isConfirmed) => {
+  /** @param {Answer} choice */
+  const answer = (choice) => {
     pending.value = null;
-    question.resolve(isConfirmed);
+    question.resolve(choice);
   };
   const actions = html`
-    <button type="button" autofocus onClick=${() => answer(false)}>Cancel</button>
-    <button class=${question.danger ? 'primary danger' : 'primary'}>${question.action}</button>
+    <button type="button" autofocus onClick=${() => answer('cancel')}>Cancel</button>
+    <button class="${question.alternative ? '' : 'primary'} ${question.danger ? 'danger' : ''}">${question.action}</button>
+    ${question.alternative && html`<button type="button" class="primary" onClick=${() => answer('alternative')}>${question.alternative}</button>`}
   `;
   return html`
-    <${Dialog} title=${question.title} actions=${actions} onClose=${() => answer(false)} onSubmit=${() => answer(true)}>
+    <${Dialog} title=${question.title} actions=${actions} onClose=${() => answer('cancel')} onSubmit=${() => answer('action')}>
       <div class="wrap">${question.text}</div>
     <//>
   `;

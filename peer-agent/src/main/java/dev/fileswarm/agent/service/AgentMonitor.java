@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.Transports;
 import dev.fileswarm.agent.service.gateway.GatewayUsage;
@@ -10,6 +11,7 @@ import dev.fileswarm.agent.service.people.ChatMessage;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +50,9 @@ public interface AgentMonitor {
 
     /** Returns what each listed download of a tree fetches, such as {@code anna/model:v7/data}, by its target's path. */
     Map<String, String> treeDownloads();
+
+    /** Returns the request of the listed download to a target. */
+    Optional<FetchRequest> downloadTo(Path target);
 
     /** Returns the verified chunks of a content on this machine. */
     ChunkSet heldChunks(ContentId content);

@@ -112,6 +112,13 @@ record Monitor(
     }
 
     @Override
+    public Optional<FetchRequest> downloadTo(Path target) {
+        return jobs.requests().stream()
+                .filter(request -> request.target().equals(target))
+                .findFirst();
+    }
+
+    @Override
     public ChunkSet heldChunks(ContentId content) {
         return library.heldInAnyScope(content);
     }

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
+import dev.fileswarm.agent.service.download.TreeReport;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.download.UpdatePreview;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -38,8 +39,13 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
     /** How long to wait for a machine that has the version. */
     private static final long IDLE_TIMEOUT_SECONDS = 20;
 
-    /** A working copy, and the version that its preview has shown; null for that of its tag. */
-    record Update(String path, String artifact, @Nullable Long version) {
+    /**
+     * A working copy to update.
+     *
+     * @param version the one that its preview has shown; null for that of its tag
+     * @param keepBoth whether the user's conflicting files get other names; otherwise a conflict fails
+     */
+    record Update(String path, String artifact, @Nullable Long version, boolean keepBoth) {
         Update {
             Objects.requireNonNull(path);
             Objects.requireNonNull(artifact);
@@ -88,7 +94,7 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
     }
 
     private Plan plan(Update update, AgentListener listener) throws AgentException, IOException, InterruptedException {
-        FolderStatus folder = workingCopy(update);
+        FolderStatus folder = guard.workingCopy(update.path(), update.artifact());
         Reference tag = Reference.parse(folder.artifact() + ":" + folder.tag());
         ResolvedVersion resolved = agent.trees()
                 .resolve(update.version() == null ? tag.toString() : folder.artifact() + ":v" + update.version());
@@ -99,6 +105,7 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
         Path path = Path.of(folder.path());
         FetchTarget target = new FetchTarget(
                 Objects.requireNonNull(path.getParent()), String.valueOf(path.getFileName()), /* force= */ false);
+        if (update.keepBoth()) target = target.keepingBoth(agent.status().name());
         List<FetchRequest.Tree> requests = new ArrayList<>();
         for (FolderStatus.Part part : folder.parts()) {
             TreeRequest tree = TreeRequest.of(version, part.include(), part.exclude(), /* outsideLinks= */ false)
@@ -109,16 +116,6 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
             if (part.coversFolder()) break;
         }
         return new Plan(version, requests);
-    }
-
-    private FolderStatus workingCopy(Update update) throws AgentException, IOException {
-        Path path = FolderListing.absolute(update.path());
-        guard.requireWritable(path);
-        return agent.trees().foldersAt(path.toString()).stream()
-                .filter(folder -> folder.artifact().equals(update.artifact()))
-                .findFirst()
-                .orElseThrow(() -> ErrorCode.FILE_NOT_FOUND.exception(
-                        path + " is no longer a copy of " + update.artifact(), "download the artifact again"));
     }
 
     /** Fails with the conflicts of all parts. */
@@ -141,14 +138,13 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
         return new Preview(plan.version(), parts);
     }
 
-    /** Returns the versions that have arrived. A download follows its tag if the planned version is lost. */
-    private Set<String> update(Plan plan, AgentListener listener)
+    /** Returns what has arrived for each part. A download follows its tag if the planned version is lost. */
+    private List<TreeReport> update(Plan plan, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         preview(plan, listener); // a conflict in a later part must leave the earlier ones unchanged
-        Set<String> references = new LinkedHashSet<>();
+        List<TreeReport> reports = new ArrayList<>();
         for (FetchRequest.Tree part : plan.parts())
-            references.add(
-                    Objects.requireNonNull(agent.fetch(part, listener).tree()).reference());
-        return references;
+            reports.add(Objects.requireNonNull(agent.fetch(part, listener).tree()));
+        return reports;
     }
 }

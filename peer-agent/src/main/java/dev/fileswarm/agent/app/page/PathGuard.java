@@ -1,6 +1,9 @@
 package dev.fileswarm.agent.app.page;
 
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.SubscriptionsService;
+import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.subscription.Subscription;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * API's token and the hooks' commands, and the folders in which hooks run. Follows symbolic links.
  */
 @NullMarked
-record PathGuard(Path home, SubscriptionsService subscriptions) {
+record PathGuard(Path home, SubscriptionsService subscriptions, TreesService trees) {
     /** Parses the path of an existing folder to save into. */
     Path folder(String path) throws AgentException, IOException {
         Path folder = FolderListing.folder(path);
@@ -39,6 +42,26 @@ record PathGuard(Path home, SubscriptionsService subscriptions) {
                         "choose another folder, or use the command line");
             }
         }
+    }
+
+    /** Finds the working copy of an artifact at a path, which must be writable. */
+    FolderStatus workingCopy(String folder, String artifact) throws AgentException, IOException {
+        Path path = FolderListing.absolute(folder);
+        requireWritable(path);
+        return trees.foldersAt(path.toString()).stream()
+                .filter(copy -> copy.artifact().equals(artifact))
+                .findFirst()
+                .orElseThrow(() -> ErrorCode.FILE_NOT_FOUND.exception(
+                        path + " is no longer a copy of " + artifact, "download the artifact again"));
+    }
+
+    /** Resolves a path in a writable folder. Fails if it passes through a link, which may lead anywhere. */
+    static Path inside(Path folder, String path) throws AgentException, IOException {
+        Path root = resolve(folder);
+        Path target = root.resolve(path);
+        if (target.startsWith(root) && resolve(target).equals(target)) return target;
+        throw ErrorCode.NOT_PERMITTED.exception(
+                TreePaths.quote(path) + " is behind a link, or outside " + folder, "move the link away");
     }
 
     private static boolean overlap(Path one, Path other) throws IOException {

@@ -89,7 +89,11 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
     void addTo(PageApi api) {
         DownloadsService downloads = agent.downloads();
         api.call("downloads", WantedFile.class, this::beginFile);
-        api.call("downloads/tree", WantedTree.class, this::beginTree);
+        api.call("downloads/tree", WantedTree.class, wanted -> begin(requestFor(wanted)));
+        api.stream("downloads/tree/can-keep-both", WantedTree.class, (wanted, _, _) -> canKeepBoth(requestFor(wanted)));
+        api.call("downloads/tree/keep-both", WantedTree.class, wanted -> begin(keepingBoth(requestFor(wanted))));
+        api.stream("downloads/can-keep-both", String.class, (path, _, _) -> canKeepBoth(listed(path)));
+        api.call("downloads/keep-both", String.class, path -> begin(keepingBoth(listed(path))));
         api.call("downloads/details", String.class, this::details);
         api.call("downloads/pause", Targets.class, targets -> downloads.pause(targets.paths()));
         api.call("downloads/resume", Targets.class, targets -> downloads.resume(targets.paths()));
@@ -101,20 +105,41 @@ record TransferRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard)
                 wanted.content(), target(wanted.name(), wanted.folder(), wanted.force()), FetchOptions.DEFAULT));
     }
 
-    private DownloadStatus beginTree(WantedTree wanted) throws AgentException, IOException, InterruptedException {
+    private FetchRequest requestFor(WantedTree wanted) throws AgentException, IOException, InterruptedException {
         ArtifactVersion version = agent.trees().resolve(wanted.reference()).version();
         Reference chosen = Reference.parse(wanted.reference());
         if (wanted.tag() != null) chosen = chosen.withSelector(new Reference.Tag(wanted.tag()));
         List<String> include = wanted.paths().stream().map(TreeListing::pattern).toList();
         String root = Objects.requireNonNullElse(wanted.root(), "");
         String ownName = new PathReference(chosen, root).name();
-        return begin(new FetchRequest.Tree(
+        return new FetchRequest.Tree(
                 version.body(),
                 TreeRequest.of(version, include, List.of(), /* outsideLinks= */ false)
                         .at(root)
                         .chosenBy(chosen, /* released= */ false),
                 target(Objects.requireNonNullElse(wanted.saveAs(), ownName), wanted.folder(), wanted.force()),
-                FetchOptions.DEFAULT));
+                FetchOptions.DEFAULT);
+    }
+
+    private FetchRequest listed(String path) throws AgentException {
+        return monitor.downloadTo(FolderListing.absolute(path))
+                .filter(request -> request.subscribedVersion().isEmpty())
+                .orElseThrow(() -> ErrorCode.DOWNLOAD_NOT_FOUND.exception("no download to " + path, ""));
+    }
+
+    private FetchRequest keepingBoth(FetchRequest request) throws AgentException, IOException {
+        return request.with(request.destination().keepingBoth(agent.status().name()), request.options());
+    }
+
+    /** Whether a download has conflicts, and gets past them if the user's files are renamed. */
+    private boolean canKeepBoth(FetchRequest request) throws AgentException, IOException, InterruptedException {
+        guard.requireWritable(request.target());
+        try {
+            return keepingBoth(request) instanceof FetchRequest.Tree tree
+                    && agent.trees().previewUpdate(tree, _ -> {}).conflicts().count() > 0;
+        } catch (AgentException e) {
+            return false; // something else is in the way, which the download's own error names
+        }
     }
 
     private FetchTarget target(String name, String folder, boolean force) throws AgentException, IOException {

@@ -72,7 +72,7 @@ public final class WebPage implements Extension {
         PageFiles.add(routes.http());
 
         PageApi api = new PageApi(routes, sessionPaths);
-        PathGuard guard = new PathGuard(guarded, agent.subscriptions());
+        PathGuard guard = new PathGuard(guarded, agent.subscriptions(), agent.trees());
         DownloadFolder downloadFolder = new DownloadFolder(home);
         new StatusRoutes(agent, monitor, guard, downloadFolder, limits).addTo(api);
         new BrowseRoutes(agent, monitor, new CopyCounts(monitor::completeCopies, Clock.system())).addTo(api);

@@ -40,7 +40,7 @@
  * @property {?string} waitingFor
  * @property {?string} problem
  * @property {?{size: number, seconds: number, bytes: number, transports: Transports,
- *   tree?: {reference: string, size: number}}} report
+ *   tree?: {reference: string, size: number, superseded?: Superseded}}} report
  */
 
 /**
@@ -52,7 +52,7 @@
 
 /**
  * @typedef {{name: string, owner: string, content: string, size: number, agentless: boolean, offeredAt?: string | null}} OfferedFile
- * @typedef {{owner: string, name: string, number: number, body: string, size: number, files: number, time: string,
+ * @typedef {{owner: string, name: string, number: number, tree: string, body: string, size: number, files: number, time: string,
  *   message: string, attributes: Record<string, string>, completeCopies: ?number}} Version
  * @typedef {{name: string, version: number}} Tag
  * @typedef {{origin: 'offered' | 'pushed' | 'snapshot' | 'downloaded', isTree: boolean, isComplete: boolean, name: string,
@@ -73,6 +73,16 @@
  * @typedef {{online: string[], privateLinks: {peer: string}[], blocks: {name: string}[], messages: Message[],
  *   offers: Record<string, OfferNotice>}} People
  * @typedef {{number: number, at: string, text: string, notice: any}} Activity
+ */
+
+/**
+ * @typedef {{count: number, paths: string[]}} PathList
+ * @typedef {{former: ?string} & Record<'replaced' | 'removed' | 'notKept' | 'setAside', PathList>} Superseded
+ * @typedef {{versions: {version: Version, restorable: boolean}[], copies: WorkingCopy[]}} Held
+ * @typedef {{artifact: string, path: string}} ArtifactFile
+ * @typedef {{change: 'PRESENT' | 'ADDED' | 'CHANGED' | 'REMOVED' | 'DISCARDED' | 'KEPT', version: ?Version, skippedFrom: ?number,
+ *   time: string, content: ?string, size: number, restorable: boolean}} Revision a `PathRevision`
+ * @typedef {{kind: 'TEXT' | 'IMAGE' | 'PDF' | 'BINARY' | 'TOO_LARGE', size: number, mediaType: string, data: string}} FilePreview
  */
 
 export {};

@@ -1,6 +1,6 @@
 // Starts downloads, and asks before anything is replaced.
 
-import { confirmAction } from '/kit/dialog.js';
+import { chooseAction } from '/kit/dialog.js';
 import { joinPath, placeOf } from '/kit/folder.js';
 import { count } from '/kit/format.js';
 import { toast } from '/kit/toast.js';
@@ -59,31 +59,33 @@ export function downloadPath(agent, version, path) {
  * @returns {Promise<boolean>} false if the user kept the existing file
  */
 async function start(item, folder) {
-  /** @param {boolean} force */
-  const begin = (force) =>
-    'reference' in item
-      ? post('downloads/tree', { reference: item.reference, tag: item.tag, root: item.root, saveAs: item.saveAs, paths: item.paths, folder, force })
-      : post('downloads', { content: item.content, name: item.name, folder, force });
+  const isTree = 'reference' in item;
+  const route = isTree ? 'downloads/tree' : 'downloads';
+  const request = isTree
+    ? { reference: item.reference, tag: item.tag, root: item.root, saveAs: item.saveAs, paths: item.paths, folder }
+    : { content: item.content, name: item.name, folder };
   try {
-    await begin(false);
+    await post(route, request);
   } catch (error) {
     if (!(error instanceof Refusal) || error.code !== 'file-exists') throw error;
-    if (!(await confirmReplace(item.name, folder, error.reason))) return false;
-    await begin(true);
+    const answer = await askToReplace(error.reason, { canKeepBoth: isTree && (await post('downloads/tree/can-keep-both', request)) });
+    if (answer === 'cancel') return false;
+    await (answer === 'action' ? post(route, { ...request, force: true }) : post('downloads/tree/keep-both', request));
   }
   return true;
 }
 
 /**
- * @param {string} name
- * @param {string} folder
- * @param {string} [refusal] the agent's message, which names the files at stake
+ * @param {string} problem names the files at stake
+ * @param {{canKeepBoth?: boolean}} [options] Keep both is then the alternative
  */
-export function confirmReplace(name, folder, refusal = `${name} already exists in ${folder} with other contents.`) {
-  return confirmAction({
+export function askToReplace(problem, { canKeepBoth = false } = {}) {
+  const text = `${problem} Replace overwrites the files that differ, and deletes those that this version drops.`;
+  return chooseAction({
     title: 'Replace existing files?',
-    text: `${refusal} Files that differ will be overwritten, and those that this version drops will be deleted.`,
+    text: canKeepBoth ? `${text} Keep both gives yours other names.` : text,
     action: 'Replace',
+    alternative: canKeepBoth ? 'Keep both' : undefined,
     danger: true,
   });
 }

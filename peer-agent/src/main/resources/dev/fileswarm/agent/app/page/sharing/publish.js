@@ -19,7 +19,7 @@ import { TaskDialog } from '/page/sharing/task.js';
  */
 
 /** @type {PushOptions} */
-const DEFAULT_OPTIONS = { exclude: [], links: 'INSIDE_ONLY', snapshot: false };
+export const DEFAULT_OPTIONS = { exclude: [], links: 'INSIDE_ONLY', snapshot: false };
 
 /**
  * The edits that the publisher's cache does not make up for, by its coverage.
@@ -63,10 +63,11 @@ export function PushForm({ source: { path, own }, onUpdate, onClose }) {
   if (isStarted) {
     const push = { ...request, readers: parseReaders(request.readers), options: { ...options, exclude: options.exclude.filter(Boolean) } };
     const instead = own && html`<${UpdateButton} copy=${own} onUpdate=${onUpdate} />`;
-    return html`<${PushTask} title="Push a folder" request=${push} instead=${instead} onBadName=${askAgain} onClose=${onClose} />`;
+    return html`<${PushTask} title="Push a folder" request=${push} instead=${instead} onRefusal=${{ 'bad-reference': askAgain }} onClose=${onClose} />`;
   }
   const edit = (/** @type {any} */ { target }) => setRequest({ ...request, [target.name]: target.type === 'checkbox' ? target.checked : target.value });
   const editExclude = (/** @type {any} */ { target }) => setOptions({ ...options, exclude: target.value.split('\n') });
+  const editSnapshot = (/** @type {any} */ { target }) => setOptions({ ...options, snapshot: target.checked });
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Push</button>`;
   return html`<${Dialog} title="Push a folder" onClose=${onClose} onSubmit=${() => setStarted(true)} actions=${actions}>
     <p class="wrap">Publishes <bdi class="mono">${request.path}</bdi> as the next version of an artifact. Hidden files are included.</p>
@@ -77,6 +78,7 @@ export function PushForm({ source: { path, own }, onUpdate, onClose }) {
     <label class="field">Leave out (optional, one pattern a line) <textarea name="exclude" rows="2" spellcheck=${false} value=${options.exclude.join('\n')} onInput=${editExclude} /></label>
     <label class="field">Readers (optional) <input name="readers" placeholder="@gpu, ben" spellcheck=${false} value=${request.readers} onInput=${edit} /></label>
     <p class="muted">Naming readers makes the artifact private for good, and replaces those that it has. If you name none, an artifact keeps its readers, and a new one is open to every machine.</p>
+    <${SnapshotOption} checked=${options.snapshot} onChange=${editSnapshot} />
     <${WatchOption} path=${own?.path ?? path} target=${request.name} checked=${request.watch} onChange=${edit} />
   <//>`;
 }
@@ -87,6 +89,11 @@ export function PushForm({ source: { path, own }, onUpdate, onClose }) {
  */
 export function parseReaders(text) {
   return text.trim() ? text.split(/[\s,]+/).filter(Boolean) : null;
+}
+
+/** @param {Record<string, unknown>} input further properties of the checkbox `snapshot` */
+export function SnapshotOption(input) {
+  return html`<label class="option"><input type="checkbox" name="snapshot" ...${input} />Make a snapshot: keep a copy, so that others can get this version after later pushes</label>`;
 }
 
 /**
@@ -100,7 +107,7 @@ export function WatchOption({ path, target, ...input }) {
   return html`<label class="option"><input type="checkbox" name="watch" ...${input} />Keep it current: push every change, and keep only the last few of those versions</label>`;
 }
 
-/** @param {{title: string, request: {name: string, options: ?PushOptions, watch: boolean}, onBadName?: (reason: string) => void, onClose: () => void}} props */
+/** @param {{title: string, request: {name: string, options: ?PushOptions, watch: boolean}, onClose: () => void}} props */
 export function PushTask(props) {
   const outcome = (/** @type {any} */ report) => pushOutcome(report, props.request.options ?? DEFAULT_OPTIONS, props.request);
   return html`<${TaskDialog} ...${props} route="pushes" anyway="Push anyway" outcome=${outcome} />`;
@@ -133,12 +140,11 @@ export function targetOf({ artifact, tag }) {
 }
 
 /** @param {PushOptions} options */
-export function describeOptions({ exclude, links, snapshot }) {
+export function describeOptions({ exclude, links }) {
   const effects = [
     exclude.length > 0 && `leaves out ${exclude.join(', ')}`,
     links === 'FOLLOW' && 'follows links',
     links === 'KEEP_OUTSIDE' && 'keeps links that leave the folder',
-    snapshot && 'makes a snapshot',
   ].filter(Boolean);
   return effects.length > 0 ? `Like the last push, this one ${effects.join(' and ')}.` : '';
 }

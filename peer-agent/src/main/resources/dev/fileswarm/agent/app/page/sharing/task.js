@@ -1,4 +1,4 @@
-// A dialog that runs an offer, a push, an update or a preview, shows its progress, and then the outcome.
+// A dialog that runs an offer, a push, an update, a restore or a preview, shows its progress, and then the outcome.
 
 import { Dialog } from '/kit/dialog.js';
 import { number, size } from '/kit/format.js';
@@ -23,10 +23,10 @@ const MAX_WARNINGS = 20;
  * @param {string} [props.anyway] the label of the button that accepts concerns
  * @param {View} [props.instead] a button for a better way than accepting them
  * @param {(result: any) => Step} [props.next] the step that follows a preview
- * @param {(reason: string) => void} [props.onBadName] called instead of showing that failure; must unmount the dialog
+ * @param {Record<string, (reason: string) => void>} [props.onRefusal] by error code; called instead of showing that failure; must unmount the dialog
  * @param {() => void} props.onClose
  */
-export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', instead, next, onBadName, onClose }) {
+export function TaskDialog({ title, route, request, outcome, anyway = 'Continue', instead, next, onRefusal = {}, onClose }) {
   const [progress, setProgress] = useState({ type: '', file: '', bytes: 0, totalBytes: 0 });
   const [accepted, setAccepted] = useState(request.accepted);
   const [step, setStep] = useState(/** @type {?Step} */ (null));
@@ -70,7 +70,7 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
    */
   function fail(error, concerns) {
     if (error instanceof Refusal && error.code === 'not-confirmed') ask(concerns);
-    else if (onBadName && error instanceof Refusal && error.code === 'bad-reference') onBadName(error.reason);
+    else if (error instanceof Refusal && error.code in onRefusal) onRefusal[error.code](error.reason);
     else setEnding(html`<${Notice} tone="danger" title="Failed"><span class="wrap">${error.message}</span><//>`);
   }
   useEffect(() => {

@@ -1,12 +1,13 @@
 // What limits a download, as "fileswarm why" reports it, with a button for each remedy.
 
 import { count, rate } from '/kit/format.js';
+import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
 import { href } from '/kit/router.js';
 import { Notice } from '/kit/status.js';
 import { post, sentence } from '/page/agent/api.js';
-import { useAgent } from '/page/agent/state.js';
-import { confirmReplace } from '/page/browse/start.js';
+import { pathOf, useAgent } from '/page/agent/state.js';
+import { askToReplace } from '/page/browse/start.js';
 import { control } from '/page/transfers/controls.js';
 import { ActionButton } from '/page/widgets.js';
 
@@ -98,6 +99,9 @@ const EXPLANATIONS = {
 /** @param {{download: Download, details: Details}} props */
 export function Bottlenecks({ download, details }) {
   const { refresh } = useAgent();
+  const path = pathOf(download);
+  const hasFailed = download.state === 'failed';
+  const canKeepBoth = usePoll(async (signal) => hasFailed && post('downloads/can-keep-both', path, { signal }), Infinity, [path, hasFailed, download.problem]).data;
 
   /**
    * @param {string} label
@@ -106,11 +110,15 @@ export function Bottlenecks({ download, details }) {
   const button = (label, action) => html`<${ActionButton} action=${() => action().then(refresh)}>${label}<//>`;
   async function replace() {
     const { content, name, folder } = download;
-    if (await confirmReplace(name, folder)) await post('downloads', { content, name, folder, force: true });
+    const answer = await askToReplace(`${name} already exists in ${folder} with other contents.`);
+    if (answer === 'action') await post('downloads', { content, name, folder, force: true });
   }
   const remedies = {
     resume: button('Resume', () => control('resume', [download])),
-    retry: html`${button('Retry', () => control('resume', [download]))} ${details.isTargetTaken && button('Replace the file', replace)}`,
+    retry: html`
+      ${button('Retry', () => control('resume', [download]))} ${details.isTargetTaken && button('Replace the file', replace)}
+      ${canKeepBoth && button('Keep both', () => post('downloads/keep-both', path))}
+    `,
     unlimit: button('Remove the limit', () => post('limits', { downBytesPerSecond: 0 })),
     people: html`<a class="button" href=${href(['people'])}>See who is online</a>`,
   };

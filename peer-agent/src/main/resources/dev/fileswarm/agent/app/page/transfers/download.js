@@ -10,6 +10,7 @@ import { Empty, Progress } from '/kit/status.js';
 import { Table } from '/kit/table.js';
 import { post } from '/page/agent/api.js';
 import { pathOf, useAgent } from '/page/agent/state.js';
+import { SupersededFiles } from '/page/history/superseded.js';
 import { Bottlenecks } from '/page/transfers/bottlenecks.js';
 import { Controls } from '/page/transfers/controls.js';
 import { SpeedGraph } from '/page/transfers/graph.js';
@@ -52,6 +53,7 @@ function DownloadDetails({ download, path }) {
     <//>
     <${Progress} value=${fractionOf(download)} label="Progress" tone=${tone} />
     <${Figures} download=${download} reusedBytes=${details?.reusedBytes ?? 0} />
+    ${download.report?.tree && html`<${SupersededFiles} reports=${[download.report.tree]} />`}
     ${details
       ? html`
           <${Bottlenecks} download=${download} details=${details} />
