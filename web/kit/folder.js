@@ -43,11 +43,19 @@ export function FolderPath({ top, folder, linkTo }) {
 /**
  * Marks the entry that the route names as its `file`. Further properties go to the table.
  *
- * @param {{rows: Child[], folder: string, linkTo: (path: string) => string, actions: (child: Child) => View}} props
+ * @param {{rows: Child[], folder: string, linkTo: (path: string) => string, linkToFile?: (path: string) => string, actions: (child: Child) => View}} props
  */
-export function FolderTable({ folder, linkTo, actions, ...table }) {
+export function FolderTable({ folder, linkTo, linkToFile, actions, ...table }) {
   const current = useRoute().params.get('file');
-  const linkToChild = (/** @type {string} */ name) => linkTo(joinPath(folder, name));
+  const links = { folder: linkTo, file: linkToFile, link: undefined };
+  const linkToChild = (/** @type {Child} */ { kind, name }) => links[kind]?.(joinPath(folder, name));
+
+  /** @param {Child} child */
+  function open(child) {
+    const url = linkToChild(child);
+    if (url) navigate(url);
+  }
+
   return html`<${Table}
     ...${table}
     label="Files of this version"
@@ -55,13 +63,13 @@ export function FolderTable({ folder, linkTo, actions, ...table }) {
     columns=${[...columnsFor(linkToChild), { key: 'actions', label: 'Actions', width: '3rem', actions: true, render: actions }]}
     defaultSort=${{ key: 'name' }}
     current=${current}
-    onOpen=${(/** @type {Child} */ child) => child.kind === 'folder' && navigate(linkToChild(child.name))}
+    onOpen=${open}
     empty=${html`<${Empty} icon="folder" title="Nothing in this folder">${folder && html`<a href=${linkTo('')}>Go to the top folder</a>.`}<//>`}
   />`;
 }
 
 /**
- * @param {(name: string) => string} linkTo
+ * @param {(child: Child) => string | undefined} linkTo
  * @returns {import('./table.js').Column<Child>[]}
  */
 function columnsFor(linkTo) {
@@ -70,7 +78,7 @@ function columnsFor(linkTo) {
       key: 'name',
       label: 'Name',
       sort: ({ kind, name }) => `${kind === 'folder' ? 'a' : 'b'} ${name}`,
-      render: ({ kind, name }) => html`<${Name} icon=${kind} text=${name} to=${kind === 'folder' ? linkTo(name) : undefined} />`,
+      render: (child) => html`<${Name} icon=${child.kind} text=${child.name} to=${linkTo(child)} />`,
     },
     {
       key: 'files',

@@ -1,12 +1,15 @@
 package dev.fileswarm.agent.app.page;
 
 import dev.fileswarm.agent.content.tree.TreeDiff;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
+import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
@@ -20,11 +23,11 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of the Browse view: offered files, artifacts, and the versions, trees and changes of an artifact. */
+/** The routes of the Browse view: offered files, artifacts, and the versions, trees, files and changes of an artifact. */
 @NullMarked
 record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies) {
-    /** How long to wait for a peer that has a tree's index. */
-    private static final long INDEX_TIMEOUT_SECONDS = 8;
+    /** How long to wait for a peer that has a tree's index, or a file to preview. */
+    private static final FetchOptions BRIEF_WAIT = FetchOptions.givingUpAfter(8);
 
     private static final int MAX_SEARCH_RESULTS = 1_000;
 
@@ -65,6 +68,13 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         }
     }
 
+    record FileQuery(String reference, String path) {
+        FileQuery {
+            Objects.requireNonNull(reference);
+            Objects.requireNonNull(path);
+        }
+    }
+
     record ChangesQuery(String from, String to) {
         ChangesQuery {
             Objects.requireNonNull(from);
@@ -89,6 +99,7 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
         api.call("artifact", String.class, this::artifact);
         api.call("readers", String.class, this::readers);
         api.stream("tree", TreeQuery.class, (query, _, _) -> tree(query));
+        api.stream("preview", FileQuery.class, (query, _, _) -> preview(query));
         api.stream("changes", ChangesQuery.class, (query, _, _) -> changes(query));
     }
 
@@ -115,22 +126,45 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
     }
 
     private List<TreeListing.Child> tree(TreeQuery query) throws AgentException, IOException, InterruptedException {
-        try (TreeIndex index = openIndex(query.reference())) {
+        try (TreeIndex index = openIndex(resolve(query.reference()))) {
             return TreeListing.children(index.entries(), query.folder());
         }
     }
 
     private List<TreeListing.Change> changes(ChangesQuery query)
             throws AgentException, IOException, InterruptedException {
-        try (TreeIndex before = openIndex(query.from());
-                TreeIndex after = openIndex(query.to())) {
+        try (TreeIndex before = openIndex(resolve(query.from()));
+                TreeIndex after = openIndex(resolve(query.to()))) {
             return TreeListing.changes(TreeDiff.between(before, after));
         }
     }
 
-    private TreeIndex openIndex(String reference) throws AgentException, IOException, InterruptedException {
-        ArtifactVersion version = agent.trees().resolve(reference).version();
-        FetchOptions options = FetchOptions.givingUpAfter(INDEX_TIMEOUT_SECONDS);
-        return TreeIndex.open(Path.of(agent.trees().index(version, options, _ -> {})));
+    private FilePreview preview(FileQuery query) throws AgentException, IOException, InterruptedException {
+        ArtifactVersion version = resolve(query.reference());
+        try (TreeIndex index = openIndex(version)) {
+            if (!(index.find(query.path()).orElse(null) instanceof TreeEntry.File file))
+                throw ErrorCode.FILE_NOT_FOUND.exception(
+                        version.reference() + " has no file " + TreePaths.quote(query.path()), "open another version");
+            FetchRequest request = FetchRequest.toStream(version, file.path(), BRIEF_WAIT);
+            return FilePreview.of(file.path(), file.sizeBytes(), out -> agent.stream(request, out, _ -> {}));
+        }
+    }
+
+    /** History answers for a tracker that is away, or that has forgotten the version. */
+    private ArtifactVersion resolve(String reference) throws AgentException, IOException, InterruptedException {
+        try {
+            return agent.trees().resolve(reference).version();
+        } catch (AgentException e) {
+            try {
+                return agent.history().resolve(reference);
+            } catch (AgentException notHeld) {
+                e.addSuppressed(notHeld);
+                throw e;
+            }
+        }
+    }
+
+    private TreeIndex openIndex(ArtifactVersion version) throws AgentException, IOException, InterruptedException {
+        return TreeIndex.open(Path.of(agent.trees().index(version, BRIEF_WAIT, _ -> {})));
     }
 }

@@ -35,7 +35,7 @@ final class TreeListing {
      * @param previousSize null unless the path was changed
      */
     record Change(
-            String path, String kind, long size, @Nullable Long previousSize) {}
+            String path, String kind, long size, @Nullable Long previousSize, boolean isFile) {}
 
     /** Lists the entries directly in a folder, from all entries in index order. The empty path is the root. */
     static List<Child> children(Iterable<TreeEntry> entries, String folder) {
@@ -59,7 +59,8 @@ final class TreeListing {
                     change.entry().path(),
                     change.kind().name().toLowerCase(Locale.ROOT),
                     sizeOf(change.entry()),
-                    previous == null ? null : (Long) sizeOf(previous)));
+                    previous == null ? null : (Long) sizeOf(previous),
+                    change.entry() instanceof TreeEntry.File));
         }
         return changes;
     }

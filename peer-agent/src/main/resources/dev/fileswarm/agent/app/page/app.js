@@ -10,6 +10,7 @@ import { SignedOut, sentence } from '/page/agent/api.js';
 import { AgentContext, useAgentPolling } from '/page/agent/state.js';
 import { ArtifactView } from '/page/browse/artifact.js';
 import { BrowseView } from '/page/browse/browse.js';
+import { FileView } from '/page/history/file.js';
 import { PeopleView } from '/page/people/people.js';
 import { SettingsView } from '/page/settings.js';
 import { SharingView } from '/page/sharing/sharing.js';
@@ -67,7 +68,7 @@ export function App() {
  * @param {string} section
  * @param {string[]} rest the path below the section
  */
-function viewOf(section, [first, second]) {
+function viewOf(section, [first, second, third]) {
   switch (section) {
     case 'transfers':
       return first === 'download' ? html`<${DownloadView} />` : html`<${TransfersView} tab=${first} />`;
@@ -78,6 +79,7 @@ function viewOf(section, [first, second]) {
     case 'settings':
       return html`<${SettingsView} />`;
     default:
+      if (third) return html`<${FileView} key=${`${first}/${second}/${third}`} owner=${first} name=${second} path=${third} />`;
       return second ? html`<${ArtifactView} key=${`${first}/${second}`} owner=${first} name=${second} />` : html`<${BrowseView} />`;
   }
 }

@@ -1,22 +1,24 @@
-// The view of one artifact: a version's files, what changed in it, and all versions.
+// The view of one artifact: a version's files, what changed in it, all versions, and the deleted files.
 
 import { ago, count, moment, number, size } from '/kit/format.js';
-import { Name } from '/kit/name.js';
 import { usePoll } from '/kit/poll.js';
-import { html, useState } from '/kit/preact.js';
-import { href, navigate, useRoute } from '/kit/router.js';
-import { Card, Stat, Stats, Tabs, ViewHeader } from '/kit/shell.js';
-import { Badge, Empty, Notice } from '/kit/status.js';
-import { Table } from '/kit/table.js';
+import { html, useMemo, useState } from '/kit/preact.js';
+import { href, useRoute } from '/kit/router.js';
+import { Stat, Stats, Tabs, ViewHeader } from '/kit/shell.js';
+import { Empty, Notice } from '/kit/status.js';
+import { pushedBy } from '/kit/version.js';
 import { post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Changes } from '/page/browse/changes.js';
-import { Copies } from '/page/browse/copies.js';
 import { HeldContents, LocalState } from '/page/browse/local-state.js';
 import { ShareButtons } from '/page/browse/share.js';
 import { startDownloads } from '/page/browse/start.js';
 import { Tree } from '/page/browse/tree.js';
+import { Availability, Versions, joinVersions, tagsOf } from '/page/browse/versions.js';
 import { WritersDialog } from '/page/browse/writers.js';
+import { DeletedFiles } from '/page/history/deleted.js';
+import { useHeld } from '/page/history/held.js';
+import { isRoot } from '/page/sharing/publish.js';
 import { SubscribeDialog } from '/page/sharing/subscriptions.js';
 import { ActionButton, Pending } from '/page/widgets.js';
 
@@ -33,11 +35,13 @@ export function ArtifactView({ owner, name }) {
   const [showsWriters, setShowsWriters] = useState(false);
   const artifact = `${owner}/${name}`;
   const { data, error } = usePoll((signal) => post('artifact', artifact, { signal }), INTERVAL_MILLIS, [artifact]);
+  const held = useHeld(artifact).data;
+  const versions = useMemo(() => joinVersions(data?.versions ?? [], held?.versions ?? []), [data, held]);
   const header = html`<${ViewHeader} title=${artifact} crumbs=${CRUMBS} />`;
-  if (!data) return html`${header}<${Pending} what="the artifact" error=${error} />`;
+  if (!data && !(error && versions.length > 0)) return html`${header}<${Pending} what="the artifact" error=${error} />`;
 
-  /** @type {{versions: Version[], tags: Tag[]}} */
-  const { versions, tags } = data;
+  /** @type {Tag[]} */
+  const tags = data?.tags ?? [];
   const wanted = Number(params.get('version')) || (tags.find((tag) => tag.name === 'latest')?.version ?? versions[0]?.number);
   const version = versions.find((candidate) => candidate.number === wanted);
   if (!version) {
@@ -47,6 +51,12 @@ export function ArtifactView({ owner, name }) {
       <//>`;
   }
 
+  const copy = params.get('copy');
+  /** @type {(version: Version, rest?: Record<string, string>) => string} */
+  const linkTo = (target, rest) => href(['browse', owner, name], { version: target.number, copy, ...rest });
+  /** @type {(path: string, version?: Version) => string} */
+  const linkToFile = (path, target) => href(['browse', owner, name, path], { version: target?.number, copy });
+  const copies = held?.copies.filter(isRoot) ?? [];
   const tab = params.get('tab') ?? '';
   const isLatest = tags.some((tag) => tag.name === 'latest' && tag.version === version.number);
   const item = { name, reference: `${artifact}:v${version.number}`, tag: isLatest ? 'latest' : undefined, paths: [] };
@@ -54,6 +64,7 @@ export function ArtifactView({ owner, name }) {
     { label: 'Files', href: linkTo(version), current: tab === '' },
     { label: 'Changes', href: linkTo(version, { tab: 'changes' }), current: tab === 'changes' },
     { label: 'Versions', href: linkTo(version, { tab: 'versions' }), current: tab === 'versions', count: versions.length },
+    ...(copies.length > 0 ? [{ label: 'Deleted files', href: linkTo(version, { tab: 'deleted' }), current: tab === 'deleted' }] : []),
   ];
   return html`<${HeldContents}>
     <${ViewHeader}
@@ -65,24 +76,27 @@ export function ArtifactView({ owner, name }) {
       <${ShareButtons} item=${item} />
       ${version.owner.toLowerCase() === agent.status.name.toLowerCase() && html`<button type="button" onClick=${() => setShowsWriters(true)}>Writers</button>`}
       <button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>
-      <${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>
+      ${version.isListed && html`<${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>`}
     <//>
     <${Readers} artifact=${artifact} />
+    <${Availability} version=${version} />
     <${Stats}>
       <${Stat} label="Version" value=${`v${version.number}`} hint=${tagsOf(version, tags).join(', ') || 'No tag'} />
       <${Stat} label="Size" value=${size(version.size)} hint=${count(version.files, 'file')} />
-      <${Stat} label="Copies online" value=${number(version.completeCopies ?? 0)} tone=${version.completeCopies ? undefined : 'danger'} hint="Complete" />
-      <${Stat} label="Pushed" value=${ago(version.time)} hint=${moment(version.time)} />
+      <${Stat} label="Copies online" value=${version.completeCopies === null ? '–' : number(version.completeCopies)} tone=${version.completeCopies === 0 ? 'danger' : undefined} hint="Complete" />
+      <${Stat} label=${`Pushed by ${pushedBy(version)}`} value=${ago(version.time)} hint=${moment(version.time)} />
     <//>
     <${Tabs} label="Artifact" items=${tabs} />
-    ${tab === 'versions' && html`<${Versions} versions=${versions} tags=${tags} />`}
-    ${tab === 'changes' && html`<${Changes} artifact=${artifact} version=${version} versions=${versions} />`}
+    ${tab === 'versions' && html`<${Versions} versions=${versions} tags=${tags} linkTo=${linkTo} />`}
+    ${tab === 'changes' && html`<${Changes} artifact=${artifact} version=${version} versions=${versions} linkToFile=${linkToFile} />`}
+    ${tab === 'deleted' && held && html`<${DeletedFiles} copies=${copies} linkToFile=${linkToFile} />`}
     ${tab === '' &&
     html`<${Tree}
       key=${`${item.reference}/${params.get('path')}`}
       item=${item}
       folder=${params.get('path') ?? ''}
       linkTo=${(/** @type {string} */ path) => linkTo(version, { path })}
+      linkToFile=${(/** @type {string} */ path) => linkToFile(path, version)}
     />`}
     ${showsWriters && html`<${WritersDialog} artifact=${artifact} onClose=${() => setShowsWriters(false)} />`}
     ${isSubscribing && html`<${SubscribeDialog} reference=${artifact} onClose=${() => setSubscribing(false)} />`}
@@ -94,57 +108,4 @@ function Readers({ artifact }) {
   const { data } = usePoll((signal) => post('readers', artifact, { signal }), INTERVAL_MILLIS, [artifact]);
   if (!data?.isPrivate) return null;
   return html`<${Notice} tone="accent" icon="lock" title="Private">Readers: ${['the owner', 'the writers', ...data.names].join(', ')}.<//>`;
-}
-
-/** @param {{versions: Version[], tags: Tag[]}} props */
-function Versions({ versions, tags }) {
-  /** @type {import('/kit/table.js').Column<Version>[]} */
-  const columns = [
-    {
-      key: 'number',
-      label: 'Version',
-      width: '14rem',
-      sort: (version) => version.number,
-      render: (version) => html`<${Name} icon="package" text=${`v${version.number}`} to=${linkTo(version)}>
-        ${tagsOf(version, tags).map((tag) => html`<${Badge} tone="accent">${tag}<//>`)}
-      <//>`,
-    },
-    { key: 'message', label: 'Message', from: 640, render: ({ message }) => html`<bdi title=${message}>${message}</bdi>` },
-    { key: 'state', label: 'Status', width: '10.5rem', from: 960, render: (version) => html`<${LocalState} content=${version.body} />` },
-    { key: 'size', label: 'Size', width: '6rem', align: 'end', sort: (version) => version.size, render: (version) => size(version.size) },
-    {
-      key: 'copies',
-      label: 'Copies online',
-      width: '8rem',
-      align: 'end',
-      render: (version, isNarrow) => html`<${Copies} copies=${version.completeCopies} isNarrow=${isNarrow} />`,
-    },
-    { key: 'time', label: 'Pushed', width: '8rem', render: ({ time }) => html`<time title=${moment(time)}>${ago(time)}</time>` },
-  ];
-  return html`<${Card} flush>
-    <${Table}
-      label="Versions"
-      rows=${versions}
-      rowKey=${(/** @type {Version} */ version) => String(version.number)}
-      columns=${columns}
-      defaultSort=${{ key: 'number', descending: true }}
-      onOpen=${(/** @type {Version} */ version) => navigate(linkTo(version))}
-    />
-  <//>`;
-}
-
-/**
- * @param {Version} version
- * @param {Tag[]} tags
- */
-function tagsOf(version, tags) {
-  return tags.filter((tag) => tag.version === version.number).map((tag) => tag.name);
-}
-
-/**
- * @param {Version} version
- * @param {Record<string, string>} [params]
- */
-function linkTo(version, params) {
-  return href(['browse', version.owner, version.name], { version: String(version.number), ...params });
 }

@@ -12,7 +12,7 @@ import { Pending } from '/page/widgets.js';
 
 /**
  * @import { Version } from '/page/agent/types.js'
- * @typedef {{path: string, kind: 'added' | 'changed' | 'removed', size: number, previousSize: ?number}} Change
+ * @typedef {{path: string, kind: 'added' | 'changed' | 'removed', size: number, previousSize: ?number, isFile: boolean}} Change
  */
 
 const KINDS = {
@@ -23,7 +23,6 @@ const KINDS = {
 
 /** @type {import('/kit/table.js').Column<Change>[]} */
 const COLUMNS = [
-  { key: 'path', label: 'Path', sort: (change) => change.path, render: (change) => html`<${Name} icon="file" text=${change.path} />` },
   {
     key: 'kind',
     label: 'Change',
@@ -41,13 +40,14 @@ const COLUMNS = [
   },
 ];
 
-/** @param {{artifact: string, version: Version, versions: Version[]}} props `versions` has the newest first */
-export function Changes({ artifact, version, versions }) {
+/** @param {{artifact: string, version: Version, versions: Version[], linkToFile: (path: string, version: Version) => string}} props `versions` has the newest first */
+export function Changes({ artifact, version, versions, linkToFile }) {
   const { params } = useRoute();
   const earlier = versions.filter((candidate) => candidate.number < version.number);
   const base = earlier.find((candidate) => String(candidate.number) === params.get('since')) ?? earlier[0];
   if (!base) return html`<${Card}><${Empty} icon="package" title="This is the first version">Changes appear here after the next push.<//><//>`;
-  return html`<${ChangeList} from=${`${artifact}:v${base.number}`} to=${`${artifact}:v${version.number}`}>
+  const linkTo = (/** @type {Change} */ { kind, path, isFile }) => (isFile ? linkToFile(path, kind === 'removed' ? base : version) : undefined);
+  return html`<${ChangeList} linkTo=${linkTo} from=${`${artifact}:v${base.number}`} to=${`${artifact}:v${version.number}`}>
     <label class="row">
       Compare with
       <select value=${base.number} onChange=${(/** @type {any} */ event) => setParams({ since: event.target.value })}>
@@ -57,10 +57,12 @@ export function Changes({ artifact, version, versions }) {
   <//>`;
 }
 
-/** @param {{from: string, to: string, children: import('/kit/preact.js').View}} props */
-function ChangeList({ from, to, children }) {
+/** @param {{from: string, to: string, linkTo: (change: Change) => string | undefined, children: import('/kit/preact.js').View}} props */
+function ChangeList({ from, to, linkTo, children }) {
   const { data, error } = useIndexQuery('changes', { from, to });
   const summary = useMemo(() => data && summarize(data), [data]);
+  /** @type {import('/kit/table.js').Column<Change>} */
+  const pathColumn = { key: 'path', label: 'Path', sort: (change) => change.path, render: (change) => html`<${Name} icon="file" text=${change.path} to=${linkTo(change)} />` };
   return html`
     <div class="toolbar">${children}<span class="muted">${summary}</span></div>
     ${data
@@ -69,7 +71,7 @@ function ChangeList({ from, to, children }) {
             label="Changes"
             rows=${data}
             rowKey=${(/** @type {Change} */ change) => `${change.kind} ${change.path}`}
-            columns=${COLUMNS}
+            columns=${[pathColumn, ...COLUMNS]}
             defaultSort=${{ key: 'path' }}
             empty=${html`<${Empty} icon="check" title="No differences">Both versions have the same files.<//>`}
           />

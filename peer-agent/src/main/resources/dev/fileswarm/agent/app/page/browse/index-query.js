@@ -1,4 +1,4 @@
-// Queries that read the index of a version, which the agent may first have to fetch from a peer.
+// Queries that read the index or a file of a version, which the agent may first have to fetch from a peer.
 
 import { usePoll } from '/kit/poll.js';
 import { useMemo } from '/kit/preact.js';
@@ -9,8 +9,8 @@ const RETRY_MILLIS = 5_000;
 /**
  * Retries until there is an answer. A version never changes, so the first answer is kept.
  *
- * @param {'tree' | 'changes'} route
- * @param {Record<string, string>} query
+ * @param {'tree' | 'changes' | 'preview' | 'history/revision'} route
+ * @param {Record<string, unknown>} query
  * @returns {{data?: any, error?: ?Error}}
  */
 export function useIndexQuery(route, query) {
@@ -23,6 +23,6 @@ export function useIndexQuery(route, query) {
 function explain(error) {
   if (!(error instanceof Refusal) || error.code !== 'no-source') throw error;
   throw new Error(
-    'No machine online has the index of a version that this needs. An older version stays available only where it was downloaded, or pushed with --snapshot.',
+    'No machine online serves a version that this needs. The machine that pushed it may be off, or may have it only in its history.',
   );
 }

@@ -15,9 +15,9 @@ import { ActionButton, Pending } from '/page/widgets.js';
 /**
  * Give it a key that changes with the version and the folder.
  *
- * @param {{item: {name: string, reference: string}, folder: string, linkTo: (path: string) => string}} props
+ * @param {{item: {name: string, reference: string}, folder: string, linkTo: (path: string) => string, linkToFile: (path: string) => string}} props
  */
-export function Tree({ item, folder, linkTo }) {
+export function Tree({ item, folder, linkTo, linkToFile }) {
   const agent = useAgent();
   const { data, error } = useIndexQuery('tree', { reference: item.reference, folder });
   const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
@@ -46,9 +46,10 @@ export function Tree({ item, folder, linkTo }) {
       <//>`}
       <${DownloadFolder} />
     </div>
+    <p class="muted">Open a file to preview it, see its history and restore an earlier state.</p>
     ${data
       ? html`<${Card} flush>
-          <${FolderTable} rows=${data} folder=${folder} linkTo=${linkTo} actions=${downloadButton} selected=${selected} onSelect=${setSelected} />
+          <${FolderTable} rows=${data} folder=${folder} linkTo=${linkTo} linkToFile=${linkToFile} actions=${downloadButton} selected=${selected} onSelect=${setSelected} />
         <//>`
       : html`<${Pending} what="the list of files" error=${error} />`}
   `;

@@ -48,6 +48,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
       </button>`;
     return html`
       ${copy && mayPush && isRoot(copy) && button('Push again', 'upload', PushAgainDialog)} ${copy && button('Update', 'download', UpdateDialog)}
+      ${copy && !isNarrow && html`<a class="button small" href=${linkTo(folder)} aria-label=${`History of ${name}`}>History</a>`}
       ${!isNarrow && html`<${ShareButtons} item=${{ name, reference: `${artifact}:v${folder.versions.at(-1)}`, paths: [] }} compact />`}
       <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${name}`} action=${() => stopSharing(copies.filter(isOwn))} />
     `;
@@ -60,7 +61,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
         label="Shared folders"
         rows=${folders.filter((folder) => matches(`${folder.name} ${folder.path}`))}
         rowKey=${keyOf}
-        columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: '17.5rem', actions: true, render: actions }]}
+        columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: '22rem', actions: true, render: actions }]}
         empty=${html`<${Empty} icon="search" title="No matching folders">Try fewer words.<//>`}
       />
     <//>
@@ -99,16 +100,20 @@ const COLUMNS = [
   {
     key: 'name',
     label: 'Name',
-    width: '3fr',
+    width: '4fr',
     sort: (folder) => folder.name,
-    render: ({ name, artifact, versions, isPrivate }) =>
-      html`<${Name} icon=${isPrivate ? 'lock' : 'package'} text=${name} to=${href(['browse', ...artifact.split('/')], { version: String(versions.at(-1)) })} />`,
+    render: (folder) => html`<${Name} icon=${folder.isPrivate ? 'lock' : 'package'} text=${folder.name} to=${linkTo(folder)} />`,
   },
   { key: 'readers', label: 'Readers', width: '2fr', sort: readersOf, render: readersOf },
   { key: 'edited', label: 'Edited', width: '5.5rem', sort: (folder) => folder.edited ?? -1, render: editsOf },
   { key: 'newer', label: 'Newer', width: '5.5rem', sort: (folder) => Number(folder.hasNewer), render: newerOf },
-  { key: 'path', label: 'Path', width: '3fr', from: 900, sort: (folder) => folder.path, render: ({ path }) => html`<bdi class="muted" title=${path}>${path}</bdi>` },
+  { key: 'path', label: 'Path', width: '3fr', from: 1000, sort: (folder) => folder.path, render: ({ path }) => html`<bdi class="muted" title=${path}>${path}</bdi>` },
 ];
+
+/** @param {ServedFolder} folder */
+function linkTo({ artifact, versions, workingCopy }) {
+  return href(['browse', ...artifact.split('/')], { version: versions.at(-1), copy: workingCopy?.path });
+}
 
 /** @param {ServedFolder} folder */
 function readersOf({ isPrivate, readers }) {
