@@ -25,6 +25,16 @@ class PageTest {
     private static final String REVIEW = "<b>review.txt";
     private static final String LAB = "<b>50% #1?a=b&c+d";
     private static final String BLOT = "western's <i>blot [1]*.md";
+    private static final String SVG = """
+            <svg xmlns="http://www.w3.org/2000/svg" width="80" height="80"><circle cx="40" cy="40" r="30"/></svg>
+            """;
+    private static final String PDF = """
+            %PDF-1.4
+            1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+            2 0 obj <</Type/Pages/Kids[3 0 R]/Count 1>> endobj
+            3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 200 200]>> endobj
+            trailer <</Root 1 0 R>>
+            """;
     private static final String ROW = "[role=row]";
 
     @TempDir
@@ -64,7 +74,11 @@ class PageTest {
             takeTurns();
             keepCurrent();
             exchangePrivateFiles();
+            loseWork();
             talk();
+            paula.run("stop").expect(0);
+            previewFiles();
+            restoreWork();
             assertThat(browser.consoleErrors()).isEmpty();
 
             pete.run("stop").expect(0);
@@ -379,27 +393,29 @@ class PageTest {
         browser.click("nav a", "Sharing");
         browser.click("button[aria-label='Push again pete/Reviews:v1']");
         browser.await(".change-list", REVIEW);
+        browser.click("dialog input[name=snapshot]");
         browser.click("dialog button", "Push");
         browser.await("dialog", "Pushed pete/Reviews:v2");
+        assertThat(paula.run("shares").out()).containsPattern("Reviews:v2.*snapshot|snapshot.*Reviews:v2");
         return parent.resolve("Reviews");
     }
 
     private void updateAfterConflict(Path petes) throws IOException {
         Files.writeString(petes.resolve(REVIEW), "by pete");
-        browser.click("button", "Update");
-        browser.await("dialog [role=alert]", REVIEW);
-        browser.confirm("Done");
+        browser.click("button", "Check now");
         browser.await(ROW, "1 file");
         browser.click("button", "Push again");
         browser.await("dialog button", "Push anyway");
         checkLook("agent-push-again");
 
-        Files.move(petes.resolve(REVIEW), folder.resolve("set-aside"));
         browser.click("dialog button", "Update");
-        browser.await(".change-list", "What will change");
-        browser.await(".change-list", REVIEW);
-        browser.click("dialog button", "Update");
+        browser.await("[aria-label=Conflicts]", REVIEW);
+        browser.click("dialog button", "Keep both");
         browser.await("dialog", "Updated to pete/Reviews:v2");
+        Path setAside = petes.resolve("<b>review (conflict, pete).txt");
+        browser.await(".change-list", setAside.getFileName().toString());
+        assertThat(setAside).hasContent("by pete");
+        Files.delete(setAside);
         browser.confirm("Done");
     }
 
@@ -435,6 +451,70 @@ class PageTest {
         browser.click("button[aria-label='Stop sharing pete/Reviews:v4']");
         browser.confirm("Stop sharing");
         browser.awaitGone(ROW, "pete/Reviews");
+    }
+
+    /** Paula overwrites a paragraph and deletes a subfolder, and Pete downloads that over an edit of his own. */
+    private void loseWork() throws IOException {
+        Path paulas = network.folder("paper");
+        Path figures = Files.createDirectory(paulas.resolve("figures"));
+        Files.writeString(figures.resolve("plot.svg"), SVG);
+        Files.writeString(figures.resolve("scan.pdf"), PDF);
+        Files.writeString(paulas.resolve("draft.html"), "<h1>Paper</h1>\nA good paragraph.\n");
+        paula.run("push", paulas.toString()).expect(0);
+        browser.open(browser.url().replaceFirst("#.*", "#/browse/paula/paper"));
+        browser.click("button", "Download v1");
+        browser.await("main", "On this machine");
+
+        Files.writeString(into.resolve("paper/notes.txt"), "Pete's");
+        Files.writeString(paulas.resolve("notes.txt"), "Paula's");
+        Files.writeString(paulas.resolve("draft.html"), "<h1>Paper</h1>\nA bad paragraph.\n");
+        Files.move(figures, folder.resolve("trash"));
+        paula.run("push", paulas.toString(), "-m", "Shorten").expect(0);
+        browser.reload();
+        browser.click("button", "Download v2");
+        browser.confirm("Keep both");
+        browser.await("main", "On this machine");
+        assertThat(into.resolve("paper/notes (conflict, pete).txt")).hasContent("Pete's");
+    }
+
+    private void previewFiles() throws IOException {
+        browser.click("nav a", "Sharing");
+        browser.click("a[aria-label='History of paula/paper:v2']");
+        browser.click("main a", "Versions");
+        browser.await(ROW, "Restorable");
+        assertThat(browser.await(ROW, "v1").getText()).contains("paula", "Restorable");
+        browser.click(ROW + " a", "v1");
+        browser.await(".notice", "No machine online serves all of v1");
+        browser.click(ROW + " a", "figures");
+        browser.click(ROW + " a", "plot.svg");
+        browser.await("img[src^='data:image/svg+xml']"); // a blob would have the page's origin
+        browser.click(".view-header a", "figures");
+        browser.click(ROW + " a", "scan.pdf");
+        browser.await("iframe[title='figures/scan.pdf']");
+    }
+
+    private void restoreWork() throws IOException {
+        browser.click("nav a", "Sharing");
+        browser.click("a[aria-label='History of paula/paper:v2']");
+        browser.click(ROW + " a", "draft.html");
+        browser.await("del", "A good paragraph.");
+        browser.await("[aria-label=Text]", "<h1>Paper</h1>");
+        checkLook("agent-file");
+        browser.click(".revisions button", "Added by paula");
+        browser.click("button", "Restore v1");
+        browser.click("dialog button", "Restore");
+        browser.confirm("Done");
+        assertThat(into.resolve("paper/draft.html")).content().contains("A good paragraph.");
+
+        browser.click(".view-header a", "paula/paper");
+        browser.click("main a", "Deleted files");
+        browser.await(ROW, "figures/plot.svg");
+        checkLook("agent-deleted");
+        browser.click("button", "Restore 2 files");
+        browser.confirm("Done");
+        browser.await("main", "No deleted files");
+        assertThat(into.resolve("paper/figures/plot.svg")).hasContent(SVG);
+        assertThat(into.resolve("paper/figures/scan.pdf")).hasContent(PDF);
     }
 
     /** Defers a failure, so that one run reports the faults of every view. */
