@@ -131,7 +131,7 @@ export function Table({
     const row = sorted[index];
     const isSelected = selected.has(keys[index]);
     /** @param {MouseEvent & {target: HTMLElement}} event */
-    const open = (event) => !event.target.closest(`${CONTROLS}, label`) && onOpen?.(row);
+    const open = (event) => !event.target.closest(`${CONTROLS}, label, dialog`) && onOpen?.(row);
     return html`
       <div
         key=${keys[index]}

@@ -1,9 +1,11 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,6 +77,7 @@ class PageTest {
             keepCurrent();
             exchangePrivateFiles();
             loseWork();
+            linkOneFile();
             talk();
             paula.run("stop").expect(0);
             previewFiles();
@@ -475,6 +478,27 @@ class PageTest {
         browser.confirm("Keep both");
         browser.await("main", "On this machine");
         assertThat(into.resolve("paper/notes (conflict, pete).txt")).hasContent("Pete's");
+    }
+
+    private void linkOneFile() throws IOException {
+        pete.run(
+                        "get",
+                        "paula/paper:v2/notes.txt",
+                        "-o",
+                        folder.resolve("only-notes.txt").toString())
+                .expect(0);
+        browser.click("nav a", "Sharing");
+        browser.click(browser.await(ROW, "paula/paper:v2 (part)"), "button[aria-label='Create link']");
+        browser.click("dialog button", "Create");
+        URI link = URI.create(browser.await("dialog code", "/v2/notes.txt").getText());
+        assertThat(link.toURL().openStream()).hasContent("Paula's");
+        browser.confirm("Close");
+        browser.click(browser.await(ROW, "paula/paper:v2/notes.txt"), "button:last-child");
+        browser.confirm("Revoke");
+        browser.awaitGone(ROW, "paula/paper:v2/notes.txt");
+        assertThatThrownBy(() -> link.toURL().openStream()).hasMessageContaining("403");
+        pete.run("withdraw", folder.resolve("only-notes.txt").toString()).expect(0);
+        Files.delete(folder.resolve("only-notes.txt"));
     }
 
     private void previewFiles() throws IOException {

@@ -15,6 +15,7 @@ import { useHeld } from '/page/history/held.js';
 import { Preview, TextChanges } from '/page/history/preview.js';
 import { RestoreDialog } from '/page/history/restore.js';
 import { Revisions, idOf, keyOf, titleOf } from '/page/history/revisions.js';
+import { LinkButton } from '/page/links/create.js';
 import { ActionButton, Pending } from '/page/widgets.js';
 
 /** @import { ArtifactFile, Held, Revision } from '/page/agent/types.js' */
@@ -66,6 +67,7 @@ export function FileView({ owner, name, path }) {
 
   return html`
     <${ViewHeader} ...${header}>
+      ${isFile && number && html`<${LinkButton} target=${{ artifact: `${version.reference}/${path}` }} />`}
       ${isFile && number && html`<${ActionButton} icon="download" action=${() => downloadPath(agent, version, path)}>Download<//>`}
       ${kept && copies.length > 0 && html`<button type="button" class="primary" onClick=${() => setRestoring(kept)}>Restore ${titleOf(kept).toLowerCase()}</button>`}
     <//>

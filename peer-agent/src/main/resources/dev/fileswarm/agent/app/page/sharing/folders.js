@@ -39,6 +39,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
    */
   function actions(folder, isNarrow) {
     const { name, artifact, workingCopy: copy, writers } = folder;
+    const reference = referenceOf(folder);
     const mayPush = writers?.some((writer) => writer.toLowerCase() === self) ?? true;
     const isOwn = (/** @type {Served} */ item) => folder.copies.some(({ reference, path }) => reference === item.name && path === item.path);
     /** @type {(label: string, icon: string, type: typeof PushAgainDialog) => unknown} */
@@ -49,7 +50,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
     return html`
       ${copy && mayPush && isRoot(copy) && button('Push again', 'upload', PushAgainDialog)} ${copy && button('Update', 'download', UpdateDialog)}
       ${copy && !isNarrow && html`<a class="button small" href=${linkTo(folder)} aria-label=${`History of ${name}`}>History</a>`}
-      ${!isNarrow && html`<${ShareButtons} item=${{ name, reference: `${artifact}:v${folder.versions.at(-1)}`, paths: [] }} compact />`}
+      ${!isNarrow && reference && html`<${ShareButtons} item=${{ name, reference, paths: [] }} compact />`}
       <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${name}`} action=${() => stopSharing(copies.filter(isOwn))} />
     `;
   }
@@ -143,4 +144,16 @@ function newerOf({ hasNewer, tagVersion }, isNarrow) {
 /** @param {ServedFolder} folder */
 function keyOf({ artifact, path }) {
   return `${artifact} ${path}`;
+}
+
+/**
+ * Names exactly what a row has, so that its link opens no more. Null if patterns have selected its files.
+ *
+ * @param {ServedFolder} folder
+ */
+function referenceOf({ artifact, versions, isPart, workingCopy }) {
+  const version = `${artifact}:v${versions.at(-1)}`;
+  if (!isPart) return version;
+  const part = workingCopy?.parts[0];
+  return part?.path && part.include.length + part.exclude.length === 0 ? `${version}/${part.path}` : null;
 }
