@@ -10,6 +10,7 @@ import dev.fileswarm.agent.sharing.history.store.Intake;
 import dev.fileswarm.agent.sharing.tree.share.PublishedBytes;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** The files of one version that a link reads from this machine, after the version's own copy has gone. Not thread-safe. */

@@ -562,14 +562,15 @@ class TreeDownloadsTest {
                 .version();
         Agent ben = agents.agent("ben");
         Path placed = folder.resolve("placed");
-        FutureTask<?> cancellation = new FutureTask<>(() -> ben.downloads().cancel(List.of(placed.toString()), false));
+        Thread caller = new Thread(new FutureTask<>(() -> ben.fetch(TreeAgents.request(version, placed), NOBODY)));
         synchronized (((Trees) ben.trees()).shared()) { // holds up the recording
-            ben.downloads().begin(TreeAgents.request(version, placed));
-            await().until(() -> Files.exists(placed));
-            Thread cancelling = Thread.ofPlatform().start(cancellation);
-            await().until(() -> cancelling.getState() != Thread.State.RUNNABLE);
+            caller.start();
+            await().until(() ->
+                    Files.exists(placed) && Files.exists(agents.home("ben").resolve("store/trees")));
+            caller.interrupt();
+            await().until(() -> !caller.isInterrupted() && caller.getState() != Thread.State.RUNNABLE);
         }
-        await().until(cancellation::isDone);
+        caller.join();
 
         await().untilAsserted(() ->
                 assertThat(ben.trees().foldersAt(placed.toString())).hasSize(1));

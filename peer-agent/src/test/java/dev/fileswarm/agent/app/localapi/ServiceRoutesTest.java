@@ -251,12 +251,15 @@ class ServiceRoutesTest {
     }
 
     @Test
-    void every_call_declares_the_failures_of_the_local_api_and_has_at_most_one_listener() {
+    void every_call_declares_the_failures_of_the_local_api_and_has_distinct_events() {
         assertThat(calls(AgentService.class)).isNotEmpty().allSatisfy(call -> {
             Method method = call.method();
             assertThat(method.getExceptionTypes()).as(call.name()).contains(AgentException.class, IOException.class);
-            assertThat(Stream.of(method.getParameterTypes()).filter(Call::isListener))
-                    .hasSizeLessThan(2);
+            assertThat(Stream.of(method.getParameterTypes())
+                            .filter(Call::isListener)
+                            .flatMap(type -> Stream.of(type.getMethods()))
+                            .map(Method::getName))
+                    .doesNotHaveDuplicates();
         });
     }
 
