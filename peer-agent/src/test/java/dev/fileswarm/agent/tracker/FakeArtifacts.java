@@ -17,6 +17,7 @@ import okhttp3.HttpUrl;
 public final class FakeArtifacts {
     private final Function<String, FakeTracker.FakePeer> peers;
     private final ToIntBiFunction<List<String>, String> completeCopies;
+    private final FakeReaders readers;
 
     /** By name, then owner. */
     private final Map<String, Artifact> artifacts = new TreeMap<>();
@@ -58,7 +59,11 @@ public final class FakeArtifacts {
         }
     }
 
-    FakeArtifacts(Function<String, FakeTracker.FakePeer> peers, ToIntBiFunction<List<String>, String> completeCopies) {
+    FakeArtifacts(
+            Function<String, FakeTracker.FakePeer> peers,
+            ToIntBiFunction<List<String>, String> completeCopies,
+            FakeReaders readers) {
+        this.readers = readers;
         this.peers = peers;
         this.completeCopies = completeCopies;
     }
@@ -217,6 +222,7 @@ public final class FakeArtifacts {
                 if (latest == null)
                     entry.put("newest", view(artifact.versions.lastEntry().getValue()));
                 else entry.put("latest", view(artifact, latest));
+                if (readers.hasList(owner.name, name)) entry.put("private", true);
                 found.add(entry);
             }
         });

@@ -59,6 +59,10 @@ final class FakeReaders {
         return Map.of("name", reader, "key", peer.key, "stale", false);
     }
 
+    boolean hasList(String owner, String name) {
+        return lists.containsKey(List.of(owner, name));
+    }
+
     private List<?> namesOf(String owner, String name) {
         List<?> names = lists.get(List.of(owner, name));
         if (names == null) throw new FakeTracker.Refusal(404, "readers-not-found");

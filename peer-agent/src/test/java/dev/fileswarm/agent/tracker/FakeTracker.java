@@ -64,10 +64,10 @@ public final class FakeTracker implements AutoCloseable {
     public volatile List<FoundPaths.Item> foundPaths = List.of();
 
     public final FakePeople people = new FakePeople(this::peer, violations);
-    public final FakeArtifacts artifacts = new FakeArtifacts(this::peer, this::completeCopies);
+    private final FakeReaders readers = new FakeReaders(this);
+    public final FakeArtifacts artifacts = new FakeArtifacts(this::peer, this::completeCopies, readers);
     public final FakeAssignments assignments = new FakeAssignments(artifacts, people);
     public final ScriptedRollouts rollouts = new ScriptedRollouts(artifacts);
-    private final FakeReaders readers = new FakeReaders(this);
     private final MockWebServer server = new MockWebServer();
     private final Map<String, FakePeer> peers = new TreeMap<>();
     private final Map<String, String> tokens = new LinkedHashMap<>();

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -275,7 +277,18 @@ class WaysInAndOutTest {
                 String version = reader.gatewayUrl() + "artifacts/" + artifact + "/" + gatewayVersion + "/";
                 for (String path : samples) assertContent(path, fetch(version + path));
                 if (isFolder) assertHas(unpack(fetch(version + "?format=tar"), into), _ -> true);
+                if (isFolder) assertZipHasAll(version + "?format=zip", into);
             }
+        }
+    }
+
+    private void assertZipHasAll(String url, Path parent) throws IOException {
+        Path archive = Files.createTempDirectory(parent, "zip").resolve("archive.zip");
+        try (InputStream body = URI.create(url).toURL().openStream()) {
+            Files.copy(body, archive);
+        }
+        try (FileSystem zip = FileSystems.newFileSystem(archive)) {
+            assertHas(zip.getPath("ways"), _ -> true);
         }
     }
 

@@ -40,6 +40,7 @@ import dev.fileswarm.agent.sharing.link.LinkRecord;
 import dev.fileswarm.agent.sharing.link.LinkStore;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.swarm.library.Library;
+import dev.fileswarm.agent.tracker.ListingClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
@@ -150,8 +151,10 @@ public final class Gateways implements GatewayService, AutoCloseable {
             Mirrors mirrors =
                     opened.add(new Mirrors(mirrorParts(reader), folder.mirrorRecords(), trusted, settings.mirror()));
             HubRoutes hub = new HubRoutes(artifacts, trusted, mirrors, times);
-            List<Route> routes =
-                    List.of(new FilesRoute(offers, reader, times), new ArtifactsRoute(artifacts, times), hub);
+            List<Route> routes = List.of(
+                    new FilesRoute(offers, reader, times),
+                    new ArtifactsRoute(artifacts, new ListingClient(parts.tracker()), times),
+                    hub);
             Links links = new Links(parts.links(), token, offers, artifacts);
             GatewayServer server = opened.add(GatewayServer.start(settings, token, links, routes));
             int port = server.port();

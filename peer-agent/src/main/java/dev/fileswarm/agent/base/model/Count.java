@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 
 /** Numbers as people read them: {@code 1 link}, {@code 2 links}, {@code 112.0 MB/s}. */
 public final class Count {
+    private static final String[] SIZE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
+
     private Count() {}
 
     /** @param one what one of them is called; several have an s more */
@@ -22,6 +24,18 @@ public final class Count {
     public static String listed(Stream<String> names, long total, int limit) {
         List<String> first = names.limit(limit).toList();
         return String.join(", ", first) + (total > first.size() ? " and " + (total - first.size()) + " more" : "");
+    }
+
+    /** Such as {@code 1.5 GiB}. */
+    public static String size(long bytes) {
+        double value = bytes;
+        int unit = 0;
+        while (value >= 1024 && unit < SIZE_UNITS.length - 1) {
+            value /= 1024;
+            unit++;
+        }
+        long tenths = Math.round(value * 10);
+        return unit == 0 ? bytes + " B" : tenths / 10 + "." + tenths % 10 + " " + SIZE_UNITS[unit];
     }
 
     /** Decimal, as the speeds of networks are given. */

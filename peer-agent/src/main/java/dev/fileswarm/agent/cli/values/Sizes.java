@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.values;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import java.time.Duration;
 import java.util.Locale;
@@ -10,7 +11,6 @@ import java.util.regex.Pattern;
 /** Sizes and times as people write and read them. */
 public final class Sizes {
     private static final Pattern UNIT = Pattern.compile("(?:([KMGT])(I)?)?(B|BYTES?)?");
-    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
 
     private Sizes() {}
 
@@ -46,13 +46,7 @@ public final class Sizes {
 
     /** Such as {@code 1.5 GiB}. */
     public static String of(long bytes) {
-        double value = bytes;
-        int unit = 0;
-        while (value >= 1024 && unit < UNITS.length - 1) {
-            value /= 1024;
-            unit++;
-        }
-        return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", value, UNITS[unit]);
+        return Count.size(bytes);
     }
 
     /** Such as {@code 1:02:03} or {@code 0:07}. */

@@ -9,12 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -275,28 +279,51 @@ public final class TreeIndex implements AutoCloseable {
 
     /** The entries directly in a folder, whose path is empty for the root. Skips over what is below them without reading it. */
     public Stream<TreeEntry> children(String folder) {
-        // "/" sorts below NUL, which no path contains, so the successor of PATH + NUL is the first entry that is not
-        // below PATH.
-        return Stream.iterate(
-                        ceiling(TreePaths.child(folder, "")),
-                        next -> next.isPresent()
-                                && TreePaths.parent(next.get().path()).equals(folder),
-                        child -> ceiling(child.orElseThrow().path() + '\0'))
-                .map(Optional::orElseThrow);
+        return inside(folder, new Lookahead<>() {
+            private Iterator<TreeEntry> rest = entriesFrom(TreePaths.child(folder, ""), LOOKUP_BUFFER_BYTES);
+
+            @Override
+            @Nullable
+            TreeEntry read() {
+                TreeEntry entry = rest.hasNext() ? rest.next() : null;
+                // "/" sorts below NUL, which no path contains, so PATH + NUL follows all that is below PATH.
+                if (entry instanceof TreeEntry.Folder) rest = entriesFrom(entry.path() + '\0', LOOKUP_BUFFER_BYTES);
+                return entry;
+            }
+        });
+    }
+
+    /** The entries in a folder at any depth, in index order. */
+    public Stream<TreeEntry> descendants(String folder) {
+        return inside(folder, entriesFrom(TreePaths.child(folder, ""), STREAM_BUFFER_BYTES));
+    }
+
+    private static Stream<TreeEntry> inside(String folder, Iterator<TreeEntry> entries) {
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(entries, Spliterator.ORDERED), false)
+                .takeWhile(entry -> folder.isEmpty() || TreePaths.isBelow(entry.path(), folder));
     }
 
     /** The first entry whose path is not before the given one in index order. */
     public Optional<TreeEntry> ceiling(String path) {
+        Iterator<TreeEntry> rest = entriesFrom(path, LOOKUP_BUFFER_BYTES);
+        return rest.hasNext() ? Optional.of(rest.next()) : Optional.empty();
+    }
+
+    /** The entries from the {@link #ceiling} of a path to the end of this view. */
+    private Iterator<TreeEntry> entriesFrom(String path, int bufferBytes) {
         byte[] wanted = (subtree == null ? path : subtree.outer(path)).getBytes(StandardCharsets.UTF_8);
-        IndexReader reader = lookupReader(outline.checkpoints().last(position -> position.isBefore(wanted)));
-        try {
-            while (reader.next()) {
-                if (reader.comparePathTo(wanted) >= 0) return Optional.ofNullable(entryOf(reader));
+        Position start = outline.checkpoints().last(position -> position.isBefore(wanted));
+        IndexReader reader = new IndexReader(file, header, start, bufferBytes, outline.packEnds());
+        return new Lookahead<>() {
+            @Override
+            @Nullable
+            TreeEntry read() throws IOException {
+                while (reader.next()) {
+                    if (reader.comparePathTo(wanted) >= 0) return entryOf(reader);
+                }
+                return null;
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return Optional.empty();
+        };
     }
 
     /** A link that leaves the tree or cannot be shown to stay inside. If there is none, no chain of links leaves it. */

@@ -41,6 +41,11 @@ public final class TreePaths {
         return folder.isEmpty() ? name : folder + '/' + name;
     }
 
+    /** The rest of a path that lies inside a folder, which is empty for the root. */
+    public static String relative(String path, String folder) {
+        return folder.isEmpty() ? path : path.substring(folder.length() + 1);
+    }
+
     /** Whether a path lies inside a folder other than the root, at any depth. */
     public static boolean isBelow(String path, String folder) {
         return path.startsWith(folder) && path.startsWith("/", folder.length());

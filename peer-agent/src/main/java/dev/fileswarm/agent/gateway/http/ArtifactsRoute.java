@@ -3,38 +3,55 @@ package dev.fileswarm.agent.gateway.http;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.gateway.http.format.Row;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.tracker.ArtifactClient;
+import dev.fileswarm.agent.tracker.ListingClient;
+import dev.fileswarm.agent.tracker.artifact.FoundPaths;
+import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jetty.util.URIUtil;
+import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /artifacts/OWNER/NAME/VERSION-or-TAG/PATH}, and a listing at each level above. */
-public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) implements Route {
+public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, ModificationTimes times)
+        implements FolderRoute {
     static final String PREFIX = "artifacts";
 
     /** The shortest path that names a version, with placeholders. */
-    private static final List<String> VERSION_PATH = List.of(PREFIX, "OWNER", "NAME", Reference.Tag.LATEST.name());
+    static final List<String> VERSION_PATH = List.of(PREFIX, "OWNER", "NAME", Reference.Tag.LATEST.name());
 
     private static final int MAX_LISTED_VERSIONS = 1_000;
+
+    /** More than a search shows, because some may be in artifacts that the gateway hides. */
+    private static final int MAX_TRACKER_MATCHES = 4 * Search.MAX_MATCHES;
+
+    @Override
+    public String prefix() {
+        return PREFIX;
+    }
 
     @Override
     public boolean handle(Exchange exchange) throws AgentException, IOException, InterruptedException {
         List<String> path = exchange.path();
         if (!path.getFirst().equals(PREFIX)) return false;
         switch (path.size()) {
-            case 1 -> listOwners(exchange);
+            case 1 -> new ServedFolder(this::owners, this::find).send(exchange);
             case 2 -> listArtifacts(exchange, parse(() -> new PeerName(path.get(1))));
             case 3 -> listVersions(exchange, reference(path, Reference.Tag.LATEST.name()));
             default -> {
@@ -54,16 +71,12 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
 
     /** Refuses {@code ?format=tar} on every path that is not in a version, whichever route it belongs to. */
     static void refuseTarOutsideVersions(Exchange exchange) throws Refusal {
-        if (!asksForTar(exchange)) return;
+        if (!exchange.asksFor("tar")) return;
         List<String> path = exchange.path();
         List<String> given = !path.isEmpty() && path.getFirst().equals(PREFIX) ? path : List.of();
         if (given.size() >= VERSION_PATH.size()) return;
         throw notAFolder(Stream.concat(given.stream(), VERSION_PATH.stream().skip(given.size()))
                 .toList());
-    }
-
-    private static boolean asksForTar(Exchange exchange) {
-        return exchange.query("format").filter("tar"::equals).isPresent();
     }
 
     private static Refusal notAFolder(List<String> suggested) {
@@ -72,28 +85,88 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
                 400, "only a version or one of its folders can be sent as tar", "use " + folder + "?format=tar");
     }
 
-    private void listOwners(Exchange exchange) throws AgentException, IOException {
-        Stream<String> owners = reader.artifacts().list(null).stream()
-                .map(artifact -> artifact.owner().value());
-        Listing.send(exchange, "Artifacts", Listing.folders(owners.distinct().sorted()));
+    private Stream<Row> owners() throws AgentException {
+        return reader.artifacts().list(null).stream()
+                .map(artifact -> artifact.owner().value())
+                .distinct()
+                .sorted()
+                .map(Row.Folder::new);
     }
 
-    private void listArtifacts(Exchange exchange, PeerName owner) throws AgentException, IOException {
+    private void listArtifacts(Exchange exchange, PeerName owner)
+            throws AgentException, IOException, InterruptedException {
         List<ArtifactClient.Artifact> artifacts = reader.artifacts().list(owner);
         if (artifacts.isEmpty()) throw new Refusal(404, owner + " has no artifacts", "see /artifacts/");
-        Listing.send(
-                exchange,
-                owner.value(),
-                Listing.folders(
-                        artifacts.stream().map(artifact -> artifact.name().value())));
+        Stream<Row> names = artifacts.stream()
+                .map(artifact -> new Row.Folder(artifact.name().value()));
+        new ServedFolder(() -> names, search -> findAmong(artifacts, owner, search)).send(exchange);
     }
 
-    private void listVersions(Exchange exchange, Reference artifact) throws AgentException, IOException {
-        Stream<Listing.Row> tags = reader.artifacts().tags(artifact).stream()
-                .map(tag -> Listing.Row.folder(tag.name(), "v" + tag.version()));
-        Stream<Listing.Row> versions = reader.artifacts().versions(artifact, MAX_LISTED_VERSIONS).stream()
-                .map(version -> Listing.Row.folder("v" + version.number(), Count.of(version.files(), "file")));
-        Listing.send(exchange, artifact.toString(), Stream.concat(tags, versions));
+    private void listVersions(Exchange exchange, Reference artifact)
+            throws AgentException, IOException, InterruptedException {
+        Stream<Row> tags = reader.artifacts().tags(artifact).stream()
+                .map(tag -> new Row.Folder(tag.name(), "v" + tag.version(), null));
+        new ServedFolder(() -> Stream.concat(tags, versions(artifact)), search -> findIn(artifact, search))
+                .send(exchange);
+    }
+
+    private Stream<Row> versions(Reference artifact) throws AgentException, IOException {
+        return reader.artifacts().versions(artifact, MAX_LISTED_VERSIONS).stream()
+                .map(version ->
+                        new Row.Folder("v" + version.number(), Count.of(version.files(), "file"), version.time()));
+    }
+
+    @Override
+    public Stream<Row> find(Search search) throws AgentException, IOException {
+        return findAmong(reader.artifacts().list(null), null, search);
+    }
+
+    private Stream<Row> findIn(Reference reference, Search search)
+            throws AgentException, IOException, InterruptedException {
+        ArtifactVersion version = reader.resolve(reference);
+        try (OpenTree tree = reader.open(version)) {
+            TreeFolder root = new TreeFolder(tree, new TreeEntry.Folder(""), version.time());
+            return search.select(root.find(search)).map(row -> row.under("v" + version.number()));
+        }
+    }
+
+    /** Finds artifacts by name, and files in them. The paths start below the owner, if one is given. */
+    private Stream<Row> findAmong(List<ArtifactClient.Artifact> served, @Nullable PeerName owner, Search search)
+            throws AgentException, IOException {
+        Map<String, List<FoundPaths.Item>> files = askTracker(owner, search).stream()
+                .collect(Collectors.groupingBy(item -> item.owner() + "/" + item.name()));
+        List<Row> rows = new ArrayList<>();
+        for (ArtifactClient.Artifact artifact : served) {
+            String name = artifact.owner() + "/" + artifact.name();
+            String folder = owner == null ? name : artifact.name().value();
+            if (search.matches(folder)) rows.add(new Row.Folder(folder));
+            for (FoundPaths.Item file : files.getOrDefault(name, List.of())) {
+                if (!isServed(Reference.parse(name + ":v" + file.version()))) break;
+                String path = folder + "/v" + file.version() + "/" + file.path();
+                rows.add(new Row.File(path, path, file.size(), null, null));
+            }
+        }
+        return rows.stream();
+    }
+
+    /** The tracker answers with all that this machine may read, so neither its matches nor their number may reach a client unfiltered. */
+    private List<FoundPaths.Item> askTracker(@Nullable PeerName owner, Search search) throws AgentException {
+        if (search.query().codePoints().noneMatch(Character::isLetterOrDigit)) return List.of();
+        OfferFilter filter = new OfferFilter(search.query(), null, owner, null, null, null);
+        Optional<FoundPaths> found = TrackerProblems.explaining(() -> listings.search(filter, MAX_TRACKER_MATCHES));
+        if (found.isEmpty() || found.get().unsearched() > 0) search.markIncomplete();
+        return found.map(FoundPaths::items).orElse(List.of());
+    }
+
+    /** A version can be private although its artifact no longer is. */
+    private boolean isServed(Reference version) throws AgentException, IOException {
+        try {
+            reader.resolve(version);
+            return true;
+        } catch (AgentException e) {
+            if (ServedArtifacts.isOutage(e)) throw e;
+            return false;
+        }
     }
 
     /** Serves from a view of what a signed link grants, so that neither ".." nor a symbolic link leads out of it. */
@@ -108,48 +181,17 @@ public record ArtifactsRoute(ArtifactReader reader, ModificationTimes times) imp
     private static void sendEntry(Exchange exchange, OpenTree tree, String path, Instant modified)
             throws AgentException, IOException, InterruptedException {
         TreeEntry entry = tree.follow(path).orElse(null);
-        if (entry instanceof TreeEntry.File && asksForTar(exchange)) {
+        if (entry instanceof TreeEntry.File && exchange.asksFor("tar")) {
             throw notAFolder(exchange.path().subList(0, exchange.path().size() - 1));
         }
         if (entry instanceof TreeEntry.File file && !exchange.hasTrailingSlash()) {
             tree.send(exchange, file, modified);
         } else if (entry instanceof TreeEntry.Folder folder) {
-            sendFolder(exchange, tree, folder, modified);
+            new TreeFolder(tree, folder, modified).send(exchange);
         } else {
             String missing = exchange.hasTrailingSlash() ? " has no folder " : " has no file ";
             throw ErrorCode.FILE_NOT_FOUND.exception(tree.version().reference() + missing + TreePaths.quote(path), "");
         }
-    }
-
-    private static void sendFolder(Exchange exchange, OpenTree tree, TreeEntry.Folder folder, Instant modified)
-            throws AgentException, IOException, InterruptedException {
-        Optional<String> format = exchange.query("format");
-        if (format.isPresent()) {
-            if (!format.get().equals("tar"))
-                throw new Refusal(400, "unknown format " + TreePaths.quote(format.get()), "use ?format=tar");
-            tree.sendTar(exchange, folder, modified);
-            return;
-        }
-        Stream<Listing.Row> archive =
-                Stream.of(new Listing.Row("Download this folder as one tar file", "?format=tar", ""));
-        Stream<Listing.Row> children = tree.index().children(folder.path()).map(child -> row(tree, child));
-        String title = Stream.of(tree.version().reference(), tree.index().rootPath(), folder.path())
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining("/"));
-        Listing.send(exchange, title, Stream.concat(children, archive));
-    }
-
-    /** A link to a folder gets no hyperlink, because a recursive client would follow a cycle for ever. */
-    private static Listing.Row row(OpenTree tree, TreeEntry entry) {
-        String name = TreePaths.name(entry.path());
-        return switch (entry) {
-            case TreeEntry.Folder _ -> Listing.Row.folder(name, "");
-            case TreeEntry.File file -> Listing.Row.file(name, file.sizeBytes());
-            case TreeEntry.Link link ->
-                tree.follow(link.path()).orElse(null) instanceof TreeEntry.File target
-                        ? Listing.Row.file(name, target.sizeBytes())
-                        : new Listing.Row(name + " -> " + link.target(), null, "");
-        };
     }
 
     private static Reference reference(List<String> path, String selector) throws AgentException {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.gateway.http.format.Row;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
@@ -29,11 +30,16 @@ final class Dispatcher extends Handler.Abstract {
     private final AccessControl access;
     private final @Nullable String publicUrl;
     private final List<Route> routes;
+    private final List<FolderRoute> folders;
 
     Dispatcher(AccessControl access, @Nullable String publicUrl, List<Route> routes) {
         this.access = access;
         this.publicUrl = publicUrl;
         this.routes = List.copyOf(routes);
+        this.folders = routes.stream()
+                .filter(FolderRoute.class::isInstance)
+                .map(FolderRoute.class::cast)
+                .toList();
     }
 
     @Override
@@ -58,8 +64,9 @@ final class Dispatcher extends Handler.Abstract {
         exchange.setHeader("Referrer-Policy", "no-referrer");
         exchange.setHeader("Cache-Control", "private, no-cache");
         try {
-            AdmittedPath path = access.admit(exchange);
-            route(exchange.withPath(path));
+            // Windows asks the root for its options, without credentials, before it mounts any path.
+            if (exchange.isOptions() && exchange.parsePath().isEmpty()) WebDav.sendOptions(exchange);
+            else route(exchange.withPath(access.admit(exchange)));
         } catch (AgentException e) {
             if (exchange.isCommitted()) throw e;
             exchange.sendError(e);
@@ -73,10 +80,14 @@ final class Dispatcher extends Handler.Abstract {
     }
 
     private void route(Exchange exchange) throws AgentException, IOException, InterruptedException {
+        if (exchange.isOptions()) {
+            WebDav.sendOptions(exchange);
+            return;
+        }
         boolean isQuery = exchange.method().equals("POST")
                 && routes.stream().anyMatch(route -> route.takesPostedQuery(exchange.path()));
-        if (!exchange.isHead() && !exchange.method().equals("GET") && !isQuery) {
-            exchange.setHeader("Allow", "GET, HEAD");
+        if (!exchange.isHead() && !exchange.method().equals("GET") && !exchange.isPropfind() && !isQuery) {
+            exchange.setHeader("Allow", WebDav.ALLOWED_METHODS);
             throw new Refusal(
                     405,
                     "the gateway is read-only",
@@ -84,15 +95,24 @@ final class Dispatcher extends Handler.Abstract {
         }
         ArtifactsRoute.refuseTarOutsideVersions(exchange);
         if (exchange.path().isEmpty()) {
-            Listing.send(
-                    exchange,
-                    "Fileswarm gateway",
-                    Listing.folders(Stream.of(ArtifactsRoute.PREFIX, FilesRoute.PREFIX)));
+            new ServedFolder(this::listRoot, this::findEverywhere).send(exchange);
             return;
         }
-        for (Route route : routes) {
+        for (Route route : exchange.isPropfind() ? folders : routes) {
             if (route.handle(exchange)) return;
         }
         throw new Refusal(404, "no such path", "use /files/NAME or /artifacts/OWNER/NAME/VERSION/PATH");
+    }
+
+    private Stream<Row> listRoot() {
+        return folders.stream().map(FolderRoute::prefix).sorted().map(Row.Folder::new);
+    }
+
+    private Stream<Row> findEverywhere(Search search) throws AgentException, IOException {
+        Stream<Row> matches = Stream.empty();
+        for (FolderRoute folder : folders) {
+            matches = Stream.concat(matches, folder.find(search).map(row -> row.under(folder.prefix())));
+        }
+        return matches;
     }
 }

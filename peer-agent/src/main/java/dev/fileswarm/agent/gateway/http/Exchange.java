@@ -1,11 +1,16 @@
 package dev.fileswarm.agent.gateway.http;
 
+import dev.fileswarm.agent.gateway.http.format.Escape;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.link.LinkRecord;
+import java.io.BufferedOutputStream;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.net.URI;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpVersion;
@@ -24,12 +30,19 @@ import org.jspecify.annotations.Nullable;
 /** One request and its response. Writes block. Not thread-safe. */
 public final class Exchange {
     private static final int MAX_BODY_BYTES = 256 * 1024;
+    private static final int TEXT_BUFFER_BYTES = 64 * 1024;
 
     /** Keeps the headers within the 4 KiB that nginx accepts from a server by default. */
     private static final int MAX_ERROR_HEADER_CHARS = 1_024;
 
     private static final Pattern UNSAFE_IN_HEADER = Pattern.compile("[^ -~]");
     private static final Pattern UNSAFE_IN_FILE_NAME = Pattern.compile("[^ -~]|[\"\\\\/;]");
+
+    /** The body of a response, which is written as it is made. */
+    @FunctionalInterface
+    public interface Text {
+        void writeTo(Writer out) throws IOException;
+    }
 
     private final Request request;
     private final Response response;
@@ -81,9 +94,7 @@ public final class Exchange {
 
     /** Percent-encodes one segment of a path. */
     public static String encode(String segment) {
-        return URLEncoder.encode(segment, StandardCharsets.UTF_8)
-                .replace("+", "%20")
-                .replace("*", "%2A");
+        return Escape.segment(segment);
     }
 
     /** The decoded segments of the path, without the empty one after a trailing slash. A segment may contain a slash. */
@@ -101,6 +112,25 @@ public final class Exchange {
         return path.link() == null ? null : path.link().tree();
     }
 
+    /** Whether a link has admitted the request, so that the client has asked for another path than {@link #path}. */
+    boolean isBelowLink() throws Refusal {
+        return !parsePath().equals(path());
+    }
+
+    /** The encoded path as the client knows it: with a proxy's prefix and a link's id, and without a trailing slash. */
+    String publicPath() throws Refusal {
+        String prefix = publicUrl == null ? "" : URI.create(publicUrl).getRawPath();
+        return parsePath().stream().map(name -> "/" + encode(name)).collect(Collectors.joining("", prefix, ""));
+    }
+
+    void redirectToTrailingSlash() throws Refusal {
+        String query = request.getHttpURI().getQuery();
+        setStatus(301);
+        setHeader(
+                "Location",
+                encode(parsePath().getLast()) + "/" + (query == null ? "" : "?" + escape(UNSAFE_IN_HEADER, query)));
+    }
+
     boolean hasTrailingSlash() {
         return rawPath().endsWith("/");
     }
@@ -115,11 +145,24 @@ public final class Exchange {
                 .findFirst();
     }
 
+    /** The form in which the client wants a folder. PROPFIND has only one. */
+    Optional<String> format() {
+        return isPropfind() ? Optional.empty() : query("format");
+    }
+
+    boolean asksFor(String format) {
+        return format().filter(format::equals).isPresent();
+    }
+
     /** Reads the body of a posted query as text. */
     public String readBody() throws Refusal, IOException {
-        byte[] body = Content.Source.asInputStream(request).readNBytes(MAX_BODY_BYTES + 1);
-        if (body.length > MAX_BODY_BYTES) throw new Refusal(413, "the query is too large", "send several smaller ones");
-        return new String(body, StandardCharsets.UTF_8);
+        return new String(readBody(MAX_BODY_BYTES), StandardCharsets.UTF_8);
+    }
+
+    byte[] readBody(int maxBytes) throws Refusal, IOException {
+        byte[] body = Content.Source.asInputStream(request).readNBytes(maxBytes + 1);
+        if (body.length > maxBytes) throw new Refusal(413, "the query is too large", "send several smaller ones");
+        return body;
     }
 
     /** The well-formed values of a field in a URL-encoded form. */
@@ -142,6 +185,14 @@ public final class Exchange {
 
     public boolean isHead() {
         return method().equals("HEAD");
+    }
+
+    boolean isOptions() {
+        return method().equals("OPTIONS");
+    }
+
+    boolean isPropfind() {
+        return method().equals("PROPFIND");
     }
 
     /** The start of every absolute URL in a response: the configured URL, else the origin that the client has reached. */
@@ -201,6 +252,20 @@ public final class Exchange {
         if (!isHead()) write(ByteBuffer.wrap(bytes));
     }
 
+    /** The same for a text of unknown length. */
+    void stream(int status, String contentType, Text text) throws IOException {
+        setStatus(status);
+        setHeader("Content-Type", contentType);
+        if (isHead()) {
+            sendHeaders();
+            return;
+        }
+        Writer out = new BufferedWriter(
+                new OutputStreamWriter(new BufferedOutputStream(body(), TEXT_BUFFER_BYTES), StandardCharsets.UTF_8));
+        text.writeTo(out);
+        out.flush();
+    }
+
     /** Frames a body of unknown length. Without chunks, a client that has asked to close would take a broken response for whole. */
     void useChunkedEncoding() throws Refusal {
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0) {
@@ -238,11 +303,12 @@ public final class Exchange {
         return response.isCommitted();
     }
 
-    /** Replaces a response of which nothing has been sent by an error. */
+    /** Replaces a response of which nothing has been sent by an error: a page for a browser, and otherwise text. */
     void sendError(AgentException failure) throws IOException {
         int status = Refusal.statusOf(failure);
         Stream.of(
                         HttpHeader.ETAG,
+                        HttpHeader.CONTENT_LENGTH,
                         HttpHeader.LAST_MODIFIED,
                         HttpHeader.CONTENT_DISPOSITION,
                         HttpHeader.TRANSFER_ENCODING)
@@ -254,6 +320,8 @@ public final class Exchange {
                         ? ""
                         : "\ntry: " + failure.advice().text());
         setErrorMessage(text.replace("\n", "; "));
-        send(status, "text/plain; charset=utf-8", text + "\n");
+        setHeader("Vary", "Accept");
+        if (header("Accept").orElse("").contains("text/html")) GuestPage.sendError(this, status, failure);
+        else send(status, "text/plain; charset=utf-8", text + "\n");
     }
 }

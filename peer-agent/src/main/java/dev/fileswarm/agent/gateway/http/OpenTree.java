@@ -95,7 +95,8 @@ public final class OpenTree implements AutoCloseable {
         copy(file.bodyOffset(), file.sizeBytes(), sink);
     }
 
-    private void copy(long offset, long lengthBytes, ContentReader.Sink sink)
+    /** The same for a range of the body. */
+    void copy(long offset, long lengthBytes, ContentReader.Sink sink)
             throws AgentException, IOException, InterruptedException {
         if (lengthBytes > 0) body.copy(List.of(new ByteSpan(offset, offset + lengthBytes)), sink);
     }

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.gateway.http.format.ContentTypes;
+import dev.fileswarm.agent.gateway.http.format.Row;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.download.reader.ContentReader;
 import dev.fileswarm.protocol.content.ContentId;
@@ -26,8 +28,12 @@ public record ServedFile(String name, String hash, long sizeBytes, Instant modif
         this(name, id.root().toString(), id.sizeBytes(), modified, /* isResumable= */ true);
     }
 
-    /** Answers with the file or a range of it. HEAD and 304 need no data. An ETag that the route has set is kept. */
+    /** Answers with the file or a range of it. HEAD, PROPFIND and 304 need no data. An ETag that the route has set is kept. */
     public void send(Exchange exchange, Body body) throws AgentException, IOException, InterruptedException {
+        if (exchange.isPropfind()) {
+            WebDav.describeFile(exchange, new Row.File(name, name, sizeBytes, hash, modified));
+            return;
+        }
         Validators validators = new Validators(exchange.responseHeader("ETag").orElse("\"" + hash + "\""), modified);
         exchange.setHeader("Accept-Ranges", isResumable ? "bytes" : "none");
         exchange.setHeader("Content-Length", Long.toString(sizeBytes));

@@ -206,7 +206,7 @@ class GatewayAccessTest {
             assertThat(gateway.text(file).body()).isEqualTo("granted");
             assertThat(gateway.text(part + "near").body()).isEqualTo("granted");
             assertThat(gateway.text(part).body())
-                    .contains("anna/lab:v1/a b", "href=\"deep/\"")
+                    .contains("<h1>a b</h1>", "href=\"deep/\"")
                     .doesNotContain("secret");
             for (String tar : List.of(part + "?format=tar", part + "deep/?format=tar")) {
                 assertThat(gateway.text(tar).body())

@@ -340,7 +340,7 @@ class GatewayCacheTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"weights", "?format=tar"})
+    @ValueSource(strings = {"weights", "?format=tar", "?format=zip"})
     void breaksTheConnectionWhenTheSourceIsLost(String path) throws Exception {
         String name = "lost" + ++seed;
         agents.push(

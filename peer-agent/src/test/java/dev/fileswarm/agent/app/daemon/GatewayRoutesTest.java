@@ -328,7 +328,7 @@ class GatewayRoutesTest {
         "/artifacts/anna/model/v1/config.json/, 404",
         "/artifacts/anna/model/v1/..%2F..%2Fsecret, 404",
         "/artifacts/anna/model/v1/%2e%2e/, 400",
-        "/artifacts/anna/model/v1/?format=zip, 400",
+        "/artifacts/anna/model/v1/?format=rar, 400",
         "/nothing, 404"
     })
     void refusesBadPaths(String path, int status) throws Exception {

@@ -49,13 +49,22 @@ final class TestGateway implements AutoCloseable {
 
     static GatewaySettings settings(
             String bind, long cacheBytes, boolean isOpen, TlsFiles tls, GatewaySettings.Bounds bounds) {
+        return settings(bind, cacheBytes, isOpen, tls, null, bounds);
+    }
+
+    static GatewaySettings behindProxy(String url) {
+        return settings("127.0.0.1", 64 << 20, false, null, url, PATIENT);
+    }
+
+    private static GatewaySettings settings(
+            String bind, long cacheBytes, boolean isOpen, TlsFiles tls, String url, GatewaySettings.Bounds bounds) {
         return new GatewaySettings(
                 InetAddress.ofLiteral(bind),
                 0,
                 cacheBytes,
                 isOpen,
                 tls,
-                null,
+                url,
                 List.of(),
                 Map.of(),
                 List.of(),

@@ -1,11 +1,11 @@
-package dev.fileswarm.agent.gateway.http;
+package dev.fileswarm.agent.gateway.http.format;
 
 import java.util.Locale;
 import java.util.Map;
 import org.eclipse.jetty.http.MimeTypes;
 
 /** Chooses a media type by a file's name. */
-final class ContentTypes {
+public final class ContentTypes {
     /** What Jetty's table lacks. Source and configuration files are plain text, so that browsers show them. */
     private static final Map<String, String> EXTRA = Map.of(
             "webm", "video/webm",
@@ -21,7 +21,7 @@ final class ContentTypes {
 
     private ContentTypes() {}
 
-    static String of(String name) {
+    public static String of(String name) {
         String extension =
                 name.contains(".") ? name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT) : "";
         String type = EXTRA.getOrDefault(extension, MimeTypes.DEFAULTS.getMimeForExtension(extension));
