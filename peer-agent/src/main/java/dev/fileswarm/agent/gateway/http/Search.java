@@ -15,7 +15,11 @@ final class Search {
 
     private static final int MAX_WORDS = 16;
     private static final Pattern SPACES = Pattern.compile("(?U)\\s+");
-    private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}+");
+
+    /** Unicode's block of combining diacritical marks. */
+    private static final char FIRST_ACCENT = 0x300;
+
+    private static final char LAST_ACCENT = 0x36f;
 
     private final String query;
     private final List<String> words;
@@ -58,14 +62,13 @@ final class Search {
                 .sorted(Comparator.comparing(row -> !matches(TreePaths.name(row.path()))));
     }
 
+    /** Drops case and accents. It runs for each path of a tree, so it uses no regular expression. */
     private static String fold(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) >= 0x80) {
-                return ACCENTS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
-                        .replaceAll("")
-                        .toUpperCase(Locale.ROOT);
-            }
+        char[] chars = Normalizer.normalize(text, Normalizer.Form.NFKD).toCharArray();
+        int length = 0;
+        for (char next : chars) {
+            if (next < FIRST_ACCENT || next > LAST_ACCENT) chars[length++] = next;
         }
-        return text.toUpperCase(Locale.ROOT);
+        return new String(chars, 0, length).toUpperCase(Locale.ROOT);
     }
 }

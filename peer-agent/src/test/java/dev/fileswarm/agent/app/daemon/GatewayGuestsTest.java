@@ -54,7 +54,7 @@ class GatewayGuestsTest {
     private static final String LARGE = "0123456789".repeat(150_001);
 
     /** The ways to read a folder. */
-    private enum Form {
+    enum Form {
         PAGE("GET", ""),
         JSON("GET", "?format=json"),
         SEARCH("GET", "?q=e"),
