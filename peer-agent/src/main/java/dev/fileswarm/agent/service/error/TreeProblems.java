@@ -28,7 +28,9 @@ public final class TreeProblems {
                                 + TreePaths.quote(link.target())
                         : reference + " has no file or folder " + TreePaths.quote(path),
                 Advice.of("see what it has: ")
-                        .command("ls " + ShellWord.of(folder.isEmpty() ? reference : reference + "/" + folder)));
+                        .command("ls " + ShellWord.of(folder.isEmpty() ? reference : reference + "/" + folder))
+                        .and("; if it was deleted: ")
+                        .command("versions " + ShellWord.of(reference.split(":", 2)[0] + "/" + path)));
     }
 
     public static AgentException of(ScanException failure) {

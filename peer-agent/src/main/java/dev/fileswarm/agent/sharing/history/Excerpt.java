@@ -114,7 +114,8 @@ record Excerpt(HeldFiles held, String reference, boolean isPrivate, TreeIndex in
         missing(plan).forEach(file -> paths.add(file.path()));
         if (paths.build().count() > 0)
             throw ErrorCode.NOT_IN_HISTORY.exception(
-                    "this machine's history lacks files of " + reference + ", which were too large or too old: "
+                    "this machine's history lacks files of " + reference
+                            + ", for want of space or because of their age: "
                             + paths.build().names(PathList.MAX_NOTED),
                     "restore them on another machine that had that version, or leave them out with --exclude");
     }

@@ -117,8 +117,8 @@ public final class History implements HistoryService {
             }
             throw lacking(
                     TreePaths.quote(held.artifact() + "/" + path),
-                    Advice.of("check the path, and ask on a machine that has pushed or downloaded it: ")
-                            .command("ls " + held.artifact()));
+                    Advice.of("write OWNER/NAME/PATH, not a local path; this machine's folders and their names: ")
+                            .command("shares"));
         }
     }
 

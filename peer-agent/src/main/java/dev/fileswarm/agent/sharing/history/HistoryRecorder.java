@@ -103,7 +103,7 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
         }
         PathList notKept = intake.refused();
         if (notKept.count() > 0)
-            listener.on(new AgentEvent.Note("too large for history or its disk, so the former data is not kept: "
+            listener.on(new AgentEvent.Warning("too large for history or its disk, so the former data is not kept: "
                     + notKept.names(PathList.MAX_NOTED)));
         PathList setAside = update.plan().setConflictsAside(Objects.toString(update.conflictLabel(), ""));
         TreeChanges changes = update.plan().changes();

@@ -65,6 +65,17 @@ public final class RollbackCommand extends Command {
         TagMoves.provideSource(invocation(), agent, agent.trees().rollbackTarget(request, further));
         TagChange change = agent.trees().rollBack(request, further);
         Map<String, @Nullable Object> fields = TagMoves.announce(invocation(), "rolling back to", change, tag, goal);
+        for (FolderStatus folder : agent.trees().folders()) {
+            if (output().isForPerson()
+                    && folder.tag().equals(tag.name())
+                    && Reference.parse(folder.artifact())
+                            .equals(change.version().artifact()))
+                output().note(Advice.of(
+                                "a push from a folder with the later files publishes them again; to take yours back too: ")
+                        .command("get "
+                                + ShellWord.of(change.version().artifact().withSelector(tag)) + " -o "
+                                + ShellWord.of(folder.path()) + " --force"));
+        }
         fields.putAll(RolloutWatch.await(invocation(), RolloutId.of(change.version(), tag, change.counter()), goal));
         output().result(fields);
         return ExitStatus.OK;

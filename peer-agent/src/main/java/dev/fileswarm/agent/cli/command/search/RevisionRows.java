@@ -35,7 +35,7 @@ final class RevisionRows {
         if (revisions.stream().limit(limit).anyMatch(revision -> revision.skippedFrom() != null))
             output.note("\"?\": this machine lacks the versions just before that one, which may have made the change");
         revisions.stream()
-                .skip(revisions.size() > 1 ? 1 : 0)
+                .skip(revisions.size() > 1 && revisions.getFirst().version() != null ? 1 : 0)
                 .filter(PathRevision::restorable)
                 .findFirst()
                 .ifPresent(revision ->

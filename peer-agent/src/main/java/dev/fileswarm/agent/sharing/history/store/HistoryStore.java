@@ -43,7 +43,7 @@ public final class HistoryStore {
     private static final Logger log = LoggerFactory.getLogger(HistoryStore.class);
     private static final long IDLE_MILLIS = Duration.ofMinutes(10).toMillis();
 
-    /** What history leaves free on its disk, beyond the reserved space. */
+    /** What history leaves free on its disk, beyond the reserved space. A small disk keeps a tenth. */
     private static final long HEADROOM_BYTES = 16 << 20;
 
     private final Path root;
@@ -175,8 +175,9 @@ public final class HistoryStore {
         // A tenth more is freed, so that not every save has to thin.
         if (usage().bytes() + wantedBytes > budgetBytes || addedPaths > Retention.MAX_PATHS / 2)
             thin(budgetBytes - budgetBytes / 10 - wantedBytes);
-        giveWay(root, wantedBytes + HEADROOM_BYTES);
-        return reserved.spareBytesIn(root) - HEADROOM_BYTES;
+        long headroomBytes = Math.min(HEADROOM_BYTES, root.toFile().getTotalSpace() / 10);
+        giveWay(root, wantedBytes + headroomBytes);
+        return reserved.spareBytesIn(root) - headroomBytes;
     }
 
     /** Frees as much as a write to a folder lacks, if that makes it fit. */

@@ -58,10 +58,11 @@
  * @typedef {{origin: 'offered' | 'pushed' | 'snapshot' | 'downloaded', isTree: boolean, isComplete: boolean, name: string,
  *   content: string, size: number, path: string}} Served
  * @typedef {{exclude: string[], links: 'INSIDE_ONLY' | 'KEEP_OUTSIDE' | 'FOLLOW', snapshot: boolean}} PushOptions
- * @typedef {{path: string, artifact: string, tag: string, parts: {path: string}[], isPrivate: boolean, lastPush: ?PushOptions}} WorkingCopy
+ * @typedef {{path: string, artifact: string, tag: string, parts: {path: string, include: string[], exclude: string[]}[],
+ *   isPrivate: boolean, lastPush: ?PushOptions}} WorkingCopy
  * @typedef {{name: string, path: string, artifact: string, copies: {reference: string, path: string}[], workingCopy: ?WorkingCopy,
  *   versions: number[], isPrivate: ?boolean, readers: ?string[], writers: ?string[], edited: ?number, tagVersion: ?number,
- *   hasNewer: ?boolean}} ServedFolder
+ *   hasNewer: ?boolean, isPart: boolean}} ServedFolder
  * @typedef {{path: string, artifact: string, tag: string, version: number, state: 'current' | 'pending' | 'waiting' | 'held',
  *   problem: ?string, advice: string, polling: ?string}} Watch
  */

@@ -16,7 +16,7 @@ import { ActionButton } from '/page/widgets.js';
 const REFRESH_MILLIS = 3000;
 
 export function Links() {
-  const { data: links, reload } = usePoll((signal) => get('gateway/links', signal), REFRESH_MILLIS);
+  const { data: links, refresh } = usePoll((signal) => get('gateway/links', signal), REFRESH_MILLIS);
   const [shown, setShown] = useState(/** @type {?Link} */ (null));
   if (!links?.length) return null;
 
@@ -24,7 +24,7 @@ export function Links() {
   async function revoke({ name, subject }) {
     if (!(await confirmAction({ title: 'Revoke this link?', text: `It will no longer open ${subject}.`, action: 'Revoke', danger: true }))) return;
     await post('gateway/links/revoke', name);
-    reload();
+    refresh();
   }
 
   /** @type {import('/kit/table.js').Column<Link>[]} */

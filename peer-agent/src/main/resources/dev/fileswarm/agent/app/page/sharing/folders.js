@@ -38,7 +38,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
    * @param {boolean} isNarrow
    */
   function actions(folder, isNarrow) {
-    const { name, artifact, workingCopy: copy, writers } = folder;
+    const { name, workingCopy: copy, writers } = folder;
     const reference = referenceOf(folder);
     const mayPush = writers?.some((writer) => writer.toLowerCase() === self) ?? true;
     const isOwn = (/** @type {Served} */ item) => folder.copies.some(({ reference, path }) => reference === item.name && path === item.path);

@@ -191,7 +191,8 @@ class HistoryStoreTest {
             store.giveWay(home, 19 << 20);
             assertThat(restorable()).containsExactly(2L, 3L, 4L);
 
-            Files.write(home.resolve("download"), new byte[19 << 20]);
+            store.giveWay(home, 23 << 20);
+            Files.write(home.resolve("download"), new byte[23 << 20]);
             assertThat(push(Map.of("a", "e"))).containsExactly("a");
         }
     }
@@ -225,5 +226,15 @@ class HistoryStoreTest {
         pins = List.of();
         pass(Duration.ofDays(1));
         assertThat(has("linked")).isFalse();
+    }
+
+    @Test
+    void a_small_disk_has_a_history_too() throws Exception {
+        Path home = Files.createDirectory(folder.resolve("disk"));
+        try (SmallDisk _ = SmallDisk.mount(home, 4 << 10)) {
+            open(home, HistoryStore.DEFAULT_BYTES);
+            push(Map.of("a", "first"));
+            assertThat(push(Map.of("a", "second"))).isEmpty();
+        }
     }
 }
