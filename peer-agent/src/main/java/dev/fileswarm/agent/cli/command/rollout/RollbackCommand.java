@@ -1,9 +1,12 @@
 package dev.fileswarm.agent.cli.command.rollout;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;

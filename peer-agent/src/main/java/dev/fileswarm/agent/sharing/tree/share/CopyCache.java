@@ -49,7 +49,7 @@ final class CopyCache {
     void inherit(CopyCache former) {
         synchronized (former) {
             try {
-                if (files().isEmpty() && Files.exists(former.folder)) Files.deleteIfExists(folder);
+                if (isEmpty() && Files.exists(former.folder)) Files.deleteIfExists(folder);
                 Files.move(former.folder, folder);
                 budget.transfer(former.folder, folder);
             } catch (IOException e) {
@@ -234,6 +234,10 @@ final class CopyCache {
         if (isClosed) return;
         Folders.deleteRecursively(folder);
         recordSize(0);
+    }
+
+    boolean isEmpty() {
+        return files().isEmpty();
     }
 
     boolean isClosed() {

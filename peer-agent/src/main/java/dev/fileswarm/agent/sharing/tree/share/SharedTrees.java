@@ -13,6 +13,7 @@ import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +29,9 @@ public final class SharedTrees implements AutoCloseable {
 
     /** Reading more files a second time would make a push about a quarter slower. */
     private static final int MAX_FILES_OF_AWAITED_FILL = 10_000;
+
+    /** A file that has just changed is the likeliest to change again, and history needs its bytes first. */
+    private static final Duration TOP_UP_WAIT = Duration.ofSeconds(2);
 
     private final Path storeFolder;
 
@@ -148,7 +152,13 @@ public final class SharedTrees implements AutoCloseable {
         if (afresh) added.clearCache();
         if (fileCount <= MAX_FILES_OF_AWAITED_FILL || cacheBudget.isZero()) return fillCache(added, edited);
 
-        Thread.ofPlatform().name("fill cache").daemon().start(() -> fillCache(added, edited));
+        boolean isTopUp = !added.cache().isEmpty();
+        Thread filling = Thread.ofPlatform().name("fill cache").daemon().start(() -> fillCache(added, edited));
+        try {
+            if (isTopUp) filling.join(TOP_UP_WAIT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         return CacheCoverage.FILLING;
     }
 

@@ -278,4 +278,17 @@ class HistoryTest extends TwoWritersFixture {
         shell("tar xf old.tar");
         assertThat(folder.resolve("train/d")).hasContent("d");
     }
+
+    @Test
+    void a_save_right_after_a_push_of_a_large_tree_loses_nothing() throws IOException {
+        for (int number = 0; number < 10_000; number++) Files.writeString(annas.resolve("test/" + number), "x");
+        for (int number = 2; number <= 5; number++) {
+            Files.writeString(annas.resolve("train/d"), "save " + number);
+            ok(push(anna, annas));
+        }
+
+        for (int number = 3; number <= 4; number++)
+            assertThat(read(anna, artifact + ":v" + number + "/train/d", "--history"))
+                    .isEqualTo("save " + number);
+    }
 }
