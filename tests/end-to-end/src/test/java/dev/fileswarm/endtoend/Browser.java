@@ -206,6 +206,14 @@ final class Browser implements AutoCloseable {
     }
 
     /** Types into whichever element has the focus. */
+    /** Drops a file or folder on the page, as a file manager does. */
+    void drop(Path path) {
+        Map<String, Object> data =
+                Map.of("items", List.of(), "files", List.of(path.toString()), "dragOperationsMask", 1);
+        for (String type : List.of("dragEnter", "dragOver", "drop"))
+            driver.executeCdpCommand("Input.dispatchDragEvent", Map.of("type", type, "x", 200, "y", 200, "data", data));
+    }
+
     void press(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
     }

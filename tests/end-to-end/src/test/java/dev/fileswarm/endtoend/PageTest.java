@@ -78,6 +78,7 @@ class PageTest {
             exchangePrivateFiles();
             loseWork();
             linkOneFile();
+            requestFiles();
             talk();
             paula.run("stop").expect(0);
             previewFiles();
@@ -499,6 +500,15 @@ class PageTest {
         assertThatThrownBy(() -> link.toURL().openStream()).hasMessageContaining("403");
         pete.run("withdraw", folder.resolve("only-notes.txt").toString()).expect(0);
         Files.delete(folder.resolve("only-notes.txt"));
+    }
+
+    private void requestFiles() {
+        browser.click("button", "Request files");
+        browser.click("dialog button", "Use");
+        browser.click("dialog button", "Create");
+        browser.await("dialog code", "/upload/");
+        browser.confirm("Close");
+        assertThat(pete.run("shares", "--json").out()).contains("uploads to " + into);
     }
 
     private void previewFiles() throws IOException {

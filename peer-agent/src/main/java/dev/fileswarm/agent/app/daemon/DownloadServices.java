@@ -171,7 +171,8 @@ record DownloadServices(
                 transfers,
                 network.pool(),
                 restorer,
-                links);
+                links,
+                new UploadFolders(settings, storage.shares(), watches, subscriptions, log));
         return new DownloadServices(
                 jobs, streams, trees, history, subscriptions, opened.add(new Gateways(settings, parts)));
     }

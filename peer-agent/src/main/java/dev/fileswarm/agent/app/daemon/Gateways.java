@@ -15,6 +15,8 @@ import dev.fileswarm.agent.gateway.http.OfferedFiles;
 import dev.fileswarm.agent.gateway.http.Route;
 import dev.fileswarm.agent.gateway.http.ServedArtifacts;
 import dev.fileswarm.agent.gateway.http.hub.HubRoutes;
+import dev.fileswarm.agent.gateway.http.upload.Drops;
+import dev.fileswarm.agent.gateway.http.upload.UploadRoute;
 import dev.fileswarm.agent.gateway.mirror.Mirrors;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
@@ -70,7 +72,8 @@ public final class Gateways implements GatewayService, AutoCloseable {
             Transfers transfers,
             PeerPool pool,
             Restorer history,
-            LinkStore links) {}
+            LinkStore links,
+            UploadFolders uploads) {}
 
     private record Running(
             GatewaySettings settings,
@@ -156,7 +159,13 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     new ArtifactsRoute(artifacts, new ListingClient(parts.tracker()), times),
                     hub);
             Links links = new Links(parts.links(), token, offers, artifacts);
-            GatewayServer server = opened.add(GatewayServer.start(settings, token, links, routes));
+            Drops drops = opened.add(new Drops(parts.links(), parts.uploads()));
+            GatewayServer server = opened.add(GatewayServer.start(
+                    settings,
+                    token,
+                    links,
+                    routes,
+                    new UploadRoute(drops, settings.bounds().connections() / 2)));
             int port = server.port();
             String url = settings.url() == null ? url(settings, port) : settings.url();
 
@@ -221,12 +230,14 @@ public final class Gateways implements GatewayService, AutoCloseable {
 
     @Override
     public NewLink link(LinkRequest request) throws AgentException, IOException, InterruptedException {
+        LinkRecord.Drop drop = request.upload() == null ? null : parts.uploads().accept(request.upload());
         Running gateway = running;
         if (gateway == null) throw GatewayService.notRunning();
         GatewaySettings settings = gateway.settings();
         return DiskProblems.explaining(() -> gateway.links()
                 .create(
                         request,
+                        drop,
                         gateway.address().url(),
                         settings.url() == null && settings.bind().isLoopbackAddress()));
     }

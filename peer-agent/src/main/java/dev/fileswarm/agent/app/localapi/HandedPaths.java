@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import java.io.IOException;
@@ -65,6 +66,8 @@ record HandedPaths(
         }
         if (argument instanceof PushRequest push)
             return push.reuse() == null ? List.of(push.path()) : List.of(push.path(), push.reuse());
+        if (argument instanceof LinkRequest link && link.upload() != null)
+            return List.of(link.upload().folder());
         if (argument instanceof OfferRequest offer) return offer.paths();
         if (argument instanceof Subscription subscription) return List.of(subscription.folder());
         if (argument instanceof GatewayService.Options gateway) return gateway.tlsFiles();

@@ -12,12 +12,16 @@ import org.jspecify.annotations.NullMarked;
 
 /** The routes that make, list and revoke guests' links. */
 @NullMarked
-record LinkRoutes(GatewayService gateway, GatewaySetup setup) {
+record LinkRoutes(GatewayService gateway, GatewaySetup setup, PathGuard guard) {
     void addTo(PageApi api) {
         api.query("gateway/setup", () -> Map.of("exposure", setup.describe()));
         api.action("gateway/start", Boolean.class, _ -> setup.start(gateway));
         api.query("gateway/links", gateway::links);
-        api.call("gateway/links", LinkRequest.class, gateway::link);
+        api.call("gateway/links", LinkRequest.class, request -> {
+            if (request.upload() != null)
+                guard.requireWritable(guard.folder(request.upload().folder()));
+            return gateway.link(request);
+        });
         api.call("gateway/links/revoke", String.class, gateway::revoke);
         api.call("qr-code", String.class, LinkRoutes::qrCodeOf);
     }

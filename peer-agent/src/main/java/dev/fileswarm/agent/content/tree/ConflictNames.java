@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.content.tree;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -10,8 +9,6 @@ import java.util.regex.Pattern;
 public final class ConflictNames {
     private static final String MARK = " (conflict, ";
     private static final Pattern NAME = Pattern.compile("(?s).+ \\(conflict, [^ ()]+( [0-9]+)?\\)(\\.[^.]*)?");
-    private static final int MAX_NAME_BYTES = 255;
-    private static final int MAX_EXTENSION_CHARS = 16;
 
     private ConflictNames() {}
 
@@ -22,14 +19,10 @@ public final class ConflictNames {
     /** Returns a free name beside a file. */
     public static Path beside(Path file, String user) {
         String name = file.getFileName().toString();
-        int dot = name.lastIndexOf('.');
-        int end = dot > 0 && name.length() - dot <= MAX_EXTENSION_CHARS ? dot : name.length();
+
         for (int number = 1; ; number++) {
-            String stem = name.substring(0, end);
-            String rest = MARK + user + (number == 1 ? "" : " " + number) + ")" + name.substring(end);
-            while ((stem + rest).getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES)
-                stem = stem.substring(0, stem.offsetByCodePoints(stem.length(), -1));
-            Path free = file.resolveSibling(stem + rest);
+            Path free =
+                    file.resolveSibling(FileNames.marked(name, MARK + user + (number == 1 ? "" : " " + number) + ")"));
             if (!Files.exists(free, LinkOption.NOFOLLOW_LINKS)) return free;
         }
     }

@@ -30,9 +30,11 @@ final class Dispatcher extends Handler.Abstract {
     private final AccessControl access;
     private final @Nullable String publicUrl;
     private final List<Route> routes;
+    private final Route uploads;
     private final List<FolderRoute> folders;
 
-    Dispatcher(AccessControl access, @Nullable String publicUrl, List<Route> routes) {
+    Dispatcher(AccessControl access, @Nullable String publicUrl, List<Route> routes, Route uploads) {
+        this.uploads = uploads;
         this.access = access;
         this.publicUrl = publicUrl;
         this.routes = List.copyOf(routes);
@@ -80,6 +82,7 @@ final class Dispatcher extends Handler.Abstract {
     }
 
     private void route(Exchange exchange) throws AgentException, IOException, InterruptedException {
+        if (uploads.handle(exchange)) return;
         if (exchange.isOptions()) {
             WebDav.sendOptions(exchange);
             return;
@@ -91,7 +94,10 @@ final class Dispatcher extends Handler.Abstract {
             throw new Refusal(
                     405,
                     "the gateway is read-only",
-                    Advice.of("to publish, use ").command("push"));
+                    Advice.of("to publish, use ")
+                            .command("push")
+                            .and(", or ask for an upload link: ")
+                            .commandForOthers("link --upload DIR"));
         }
         ArtifactsRoute.refuseTarOutsideVersions(exchange);
         if (exchange.path().isEmpty()) {

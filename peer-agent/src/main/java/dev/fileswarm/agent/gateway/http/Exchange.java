@@ -6,6 +6,7 @@ import dev.fileswarm.agent.sharing.link.LinkRecord;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
@@ -107,6 +108,21 @@ public final class Exchange {
         return path.rootDepth();
     }
 
+    /** The upload link that has admitted the request. */
+    public Optional<LinkRecord> uploadLink() {
+        return Optional.ofNullable(path.link()).filter(link -> link.drop() != null);
+    }
+
+    /** A client that waits for {@code 100 Continue} gets that at the first read. */
+    public InputStream requestBody() {
+        return Content.Source.asInputStream(request);
+    }
+
+    /** Negative if the client has not declared it. */
+    public long requestLength() {
+        return request.getLength();
+    }
+
     /** Null unless a stored link to an artifact has admitted the request. */
     LinkRecord.@Nullable Tree linkedTree() {
         return path.link() == null ? null : path.link().tree();
@@ -118,12 +134,12 @@ public final class Exchange {
     }
 
     /** The encoded path as the client knows it: with a proxy's prefix and a link's id, and without a trailing slash. */
-    String publicPath() throws Refusal {
+    public String publicPath() throws Refusal {
         String prefix = publicUrl == null ? "" : URI.create(publicUrl).getRawPath();
         return parsePath().stream().map(name -> "/" + encode(name)).collect(Collectors.joining("", prefix, ""));
     }
 
-    void redirectToTrailingSlash() throws Refusal {
+    public void redirectToTrailingSlash() throws Refusal {
         String query = request.getHttpURI().getQuery();
         setStatus(301);
         setHeader(
@@ -131,7 +147,7 @@ public final class Exchange {
                 encode(parsePath().getLast()) + "/" + (query == null ? "" : "?" + escape(UNSAFE_IN_HEADER, query)));
     }
 
-    boolean hasTrailingSlash() {
+    public boolean hasTrailingSlash() {
         return rawPath().endsWith("/");
     }
 
@@ -179,7 +195,7 @@ public final class Exchange {
         return values.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", values));
     }
 
-    String method() {
+    public String method() {
         return request.getMethod();
     }
 
@@ -239,7 +255,7 @@ public final class Exchange {
         return Optional.ofNullable(response.getHeaders().get(name));
     }
 
-    void setStatus(int status) {
+    public void setStatus(int status) {
         response.setStatus(status);
     }
 

@@ -27,6 +27,9 @@ public final class GatewayServer implements AutoCloseable {
     /** Room for a path of 4,095 bytes, all percent-encoded. */
     private static final int HEADER_BYTES = 16 << 10;
 
+    /** The largest buffer that Jetty pools. An upload takes a read and a write for each. */
+    private static final int INPUT_BYTES = 64 << 10;
+
     private final Server server;
     private final int port;
     private final Map<Integer, Long> requests;
@@ -38,7 +41,8 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /** Starts listening. A request goes to the first route that takes it. */
-    public static GatewayServer start(GatewaySettings settings, String token, Links links, List<Route> routes)
+    public static GatewayServer start(
+            GatewaySettings settings, String token, Links links, List<Route> routes, Route uploads)
             throws AgentException {
         QueuedThreadPool threads = new QueuedThreadPool(16, 2);
         threads.setName("gateway");
@@ -49,7 +53,7 @@ public final class GatewayServer implements AutoCloseable {
         ServerConnector connector = connector(server, settings);
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(settings.bounds().connections(), server));
-        server.setHandler(new Dispatcher(new AccessControl(settings, token, links), settings.url(), routes));
+        server.setHandler(new Dispatcher(new AccessControl(settings, token, links), settings.url(), routes, uploads));
         Map<Integer, Long> requests = new ConcurrentHashMap<>();
         server.setRequestLog((_, response) -> requests.merge(response.getStatus(), 1L, Long::sum));
         try {
@@ -67,8 +71,9 @@ public final class GatewayServer implements AutoCloseable {
     private static ServerConnector connector(Server server, GatewaySettings settings) throws AgentException {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
+        http.setInputBufferSize(INPUT_BYTES);
         http.setRequestHeaderSize(HEADER_BYTES);
-        // Names may contain "%", ";" and "\". Exchange parses the raw path, and no path reaches a file system.
+        // Names may contain "%", ";" and "\". Exchange parses the raw path.
         http.setUriCompliance(UriCompliance.UNSAFE);
         SslContextFactory.Server tls = null;
         if (settings.tls() != null) {

@@ -64,15 +64,18 @@ public final class Links {
         store.revoke(link -> !tokenHash.equals(link.tokenHash()));
     }
 
-    /** Takes the URL of the gateway without a trailing slash, and whether it works only on this machine. */
-    public NewLink create(LinkRequest request, String baseUrl, boolean isLoopback)
+    /** Takes the request's checked folder if it has one, the URL of the gateway without a trailing slash, and whether it works only on this machine. */
+    public NewLink create(LinkRequest request, LinkRecord.@Nullable Drop drop, String baseUrl, boolean isLoopback)
             throws AgentException, IOException, InterruptedException {
         if (request.lifetimeSeconds() < 1 || request.lifetimeSeconds() > MAX_LIFETIME.toSeconds()) {
             throw ErrorCode.USAGE.exception(
                     "a link must last between 1 second and 365 days", "use a duration such as 10m, 1h or 7d");
         }
-        Subject subject =
-                request.artifact() == null ? ofFile(request) : ofArtifact(parse(request.artifact()), request.follow());
+        Subject subject;
+        if (drop != null)
+            subject = new Subject("uploads to " + drop.folder(), List.of("upload"), /* isFolder= */ true, null, null);
+        else if (request.artifact() == null) subject = ofFile(request);
+        else subject = ofArtifact(parse(request.artifact()), request.follow());
         byte[] random = new byte[ID_BYTES];
         RANDOM.nextBytes(random);
         String id = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
@@ -81,7 +84,8 @@ public final class Links {
                         subject.root().stream().map(Exchange::encode))
                 .collect(Collectors.joining("/", "", subject.isFolder() ? "/" : ""));
         Instant expiry = Instant.now().plusSeconds(request.lifetimeSeconds()).truncatedTo(ChronoUnit.SECONDS);
-        LinkRecord link = new LinkRecord(id, tokenHash, expiry, url, subject.name(), subject.root(), subject.tree());
+        LinkRecord link =
+                new LinkRecord(id, tokenHash, expiry, url, subject.name(), subject.root(), subject.tree(), drop);
         store.deleteExpired();
         store.save(link);
         return new NewLink(link.name(), url, expiry, isLoopback, subject.caveat());
@@ -147,12 +151,12 @@ public final class Links {
         return new AdmittedPath(target, link.tree() == null ? 0 : link.root().size() - VERSION_DEPTH, link);
     }
 
-    static Refusal invalid() {
+    public static Refusal invalid() {
         return new Refusal(
                 403, "this link is not valid, or has been revoked", "copy the whole link, or ask for a new one");
     }
 
-    static Refusal expired(Instant expiry) {
+    public static Refusal expired(Instant expiry) {
         return new Refusal(410, "this link expired at " + expiry, "ask for a new one");
     }
 

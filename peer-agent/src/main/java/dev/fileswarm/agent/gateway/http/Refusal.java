@@ -18,6 +18,11 @@ public final class Refusal extends AgentException {
         this.status = status;
     }
 
+    /** The same with a longer message. */
+    public Refusal adding(String more) {
+        return new Refusal(status, getMessage() + more, advice());
+    }
+
     /** Returns the HTTP status for any error. */
     static int statusOf(AgentException failure) {
         if (failure instanceof Refusal refusal) return refusal.status;

@@ -1,10 +1,12 @@
 package dev.fileswarm.agent.service.gateway;
 
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a link is to open: an artifact or an offered file.
+ * What a link is to open: an artifact, an offered file, or a folder for uploads.
  *
  * @param artifact a reference, which a path inside the version may follow; null for a file
  * @param content the id of an offered file; null for an artifact
@@ -17,17 +19,29 @@ public record LinkRequest(
         @Nullable String content,
         @Nullable String name,
         long lifetimeSeconds,
-        boolean follow) {
+        boolean follow,
+        @Nullable Upload upload) {
+    /**
+     * A folder of this machine that takes files.
+     *
+     * @param offer whether they may be published
+     */
+    public record Upload(String folder, long maxBytes, long maxFiles, boolean offer) {
+        public Upload {
+            Objects.requireNonNull(folder);
+        }
+    }
+
     public LinkRequest {
-        if ((artifact == null) == (content == null))
-            throw new IllegalArgumentException("either an artifact or a content is needed");
+        if (Stream.of(artifact, content, upload).filter(Objects::nonNull).count() != 1)
+            throw new IllegalArgumentException("one artifact, content or folder is needed");
     }
 
     public static LinkRequest ofArtifact(String reference, long lifetimeSeconds) {
-        return new LinkRequest(reference, null, null, lifetimeSeconds, /* follow= */ false);
+        return new LinkRequest(reference, null, null, lifetimeSeconds, /* follow= */ false, null);
     }
 
     public static LinkRequest ofFile(String content, @Nullable String name, long lifetimeSeconds) {
-        return new LinkRequest(null, content, name, lifetimeSeconds, /* follow= */ false);
+        return new LinkRequest(null, content, name, lifetimeSeconds, /* follow= */ false, null);
     }
 }

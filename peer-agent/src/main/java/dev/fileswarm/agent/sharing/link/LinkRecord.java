@@ -2,7 +2,9 @@ package dev.fileswarm.agent.sharing.link;
 
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.gateway.GuestLink;
+import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.protocol.content.Digest;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject what it opens, for people
  * @param root the gateway's path that it opens, with everything below
  * @param tree null unless that is in an artifact
+ * @param drop null unless it takes uploads
  */
 public record LinkRecord(
         String id,
@@ -25,7 +28,8 @@ public record LinkRecord(
         String url,
         String subject,
         List<String> root,
-        @Nullable Tree tree) {
+        @Nullable Tree tree,
+        @Nullable Drop drop) {
     private static final int NAME_DIGITS = 8;
 
     public LinkRecord {
@@ -44,6 +48,25 @@ public record LinkRecord(
      */
     public record Tree(
             ArtifactVersion version, @Nullable String tag, String path, boolean isPrivate, boolean isPinned) {}
+
+    /**
+     * Where uploads go.
+     *
+     * @param upload with the folder's real path
+     * @param mounts those above it, so that nothing is written in place of a missing disk
+     */
+    public record Drop(LinkRequest.Upload upload, List<String> mounts) {
+        public Path folder() {
+            return Path.of(upload.folder());
+        }
+    }
+
+    /** Holds the unfinished uploads. Scans leave it out, as they do an unfinished download. */
+    public Path partsFolder() {
+        return Objects.requireNonNull(drop)
+                .folder()
+                .resolve(".uploads." + name().substring(GuestLink.NAME_PREFIX.length()) + ".part");
+    }
 
     /** Names the link without giving it away. */
     public String name() {
@@ -64,6 +87,7 @@ public record LinkRecord(
                         url,
                         subject,
                         root,
-                        new Tree(tree.version(), tree.tag(), tree.path(), tree.isPrivate(), /* isPinned= */ false));
+                        new Tree(tree.version(), tree.tag(), tree.path(), tree.isPrivate(), /* isPinned= */ false),
+                        drop);
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.link;
 
 import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -80,7 +81,27 @@ public final class LinkStore {
             links.remove(keyOf(link.id()));
         }
         if (!revoked.isEmpty()) PlainFiles.forceFolder(folder);
+        revoked.stream().filter(link -> link.drop() != null).forEach(this::deleteUploads);
         return revoked;
+    }
+
+    private void deleteUploads(LinkRecord link) {
+        try {
+            Files.deleteIfExists(receiptsOf(link));
+            Folders.deleteRecursively(link.partsFolder());
+        } catch (IOException e) {
+            log.warn("cannot delete {}: {}", link.partsFolder(), e.toString());
+        }
+    }
+
+    /** The links that take uploads, or did until they expired. */
+    public List<LinkRecord> drops() {
+        return links.values().stream().filter(link -> link.drop() != null).toList();
+    }
+
+    /** The file that lists what such a link has taken. */
+    public Path receiptsOf(LinkRecord link) {
+        return folder.resolve(keyOf(link.id()) + ".receipts");
     }
 
     public void deleteExpired() throws IOException {

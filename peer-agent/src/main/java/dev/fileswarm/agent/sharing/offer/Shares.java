@@ -228,6 +228,11 @@ public final class Shares implements AutoCloseable {
         }
     }
 
+    /** The folders whose new files are offered. */
+    public List<Path> watchedFolders() {
+        return watched.stream().map(Map.Entry::getKey).toList();
+    }
+
     /** Ends the last watch of a folder. Its files stay offered. */
     public synchronized void unwatch(Path folder) {
         watched.reversed().stream()

@@ -315,7 +315,7 @@ class GatewayGuestsTest {
         List<String> folders = List.of(
                 linkTo("anna/lab/docs"),
                 linkTo("anna/closed/docs"),
-                link(new LinkRequest("anna/lab/docs", null, null, 600, /* follow= */ true)),
+                link(new LinkRequest("anna/lab/docs", null, null, 600, /* follow= */ true, null)),
                 signedLinkToDocs());
         String offer = link(LinkRequest.ofFile(
                 TestTree.idOf("notes.txt".getBytes(StandardCharsets.UTF_8)).toString(), "notes.txt", 600));

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.access.GuestGateway;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.AgentService;
@@ -15,14 +16,16 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.agent.service.gateway.NewLink;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Prints a link to the gateway. */
 @CommandLine.Command(
         name = "link",
-        description = "Give a browser or phone a file or folder: print a URL and a QR code",
+        description = "Print a URL with which a browser or phone gets or sends files",
         footer = {
             "",
             "The link needs neither Fileswarm nor a password, and opens nothing else. It keeps the files as they were last pushed, also after later pushes. The owner and the writers can link a private artifact. It works while this machine's gateway runs; \"shares\" lists it, and \"withdraw\" revokes it.",
@@ -31,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm link talk.mp4",
             "  fileswarm link anna/docs/protocols",
             "  fileswarm link ./docs --follow --expires 30d",
+            "  fileswarm link --upload ~/incoming --expires 7d",
             "  fileswarm link anna/model:v7 --expires 3d"
         })
 public final class LinkCommand extends Command {
@@ -55,16 +59,25 @@ public final class LinkCommand extends Command {
             description = "If no gateway runs, start one on all addresses, and remember that.")
     boolean startGateway;
 
+    @Mixin
+    UploadOptions upload = new UploadOptions();
+
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         long lifetimeSeconds = Times.parse("--expires", expires).toSeconds();
-        LinkTarget subject = LinkTarget.of(invocation(), target);
+        Optional<LinkRequest.Upload> folder = upload.into(target, surroundings());
+        if (folder.isPresent() && follow)
+            throw CommandFailure.usage("--follow cannot be combined with --upload", "leave one of them out");
+        LinkTarget subject = new LinkTarget(invocation(), target);
+        if (folder.isEmpty()) subject.requireWellFormed();
         boolean mayStart = startGateway || new Confirmation(invocation()).isInteractive();
         if (!mayStart
                 && !agent().isRunning()
                 && GatewayOptions.configured(invocation()).isEmpty()) throw GatewayService.notRunning();
         AgentService agent = agent().start();
-        LinkRequest request = subject.request(agent.trees(), lifetimeSeconds, follow);
+        LinkRequest request = folder.isPresent()
+                ? new LinkRequest(null, null, null, lifetimeSeconds, follow, folder.get())
+                : subject.request(agent.trees(), lifetimeSeconds, follow);
         try {
             print(agent.gateway().link(request));
         } catch (AgentException e) {
@@ -83,6 +96,8 @@ public final class LinkCommand extends Command {
         if (output().isForPerson()) QrCodes.draw(link.url(), output().columns()).forEach(output()::line);
         output().note(Advice.of("expires at " + Times.local(link.expires().toString()) + "; to revoke it: ")
                 .command("withdraw " + link.name()));
+        if (upload.isWanted)
+            output().note("guests open it in a browser, or run curl -T FILE with it; your inbox says what came");
         if (link.caveat() != null) output().note(link.caveat());
         if (link.loopback())
             output().warn("this link works only on this machine; for others, run the gateway with --bind 0.0.0.0");

@@ -22,14 +22,13 @@ import java.util.regex.Pattern;
 record LinkTarget(Invocation invocation, String text) {
     private static final Pattern LOCAL_PATH = Pattern.compile("(?s)\\.{1,2}|\\.{0,2}/.*|[^/]*/");
 
-    static LinkTarget of(Invocation invocation, String text) {
+    void requireWellFormed() {
         if (!LOCAL_PATH.matcher(text).matches()
                 && text.indexOf('/') != text.lastIndexOf('/')
                 && PathReference.tryParse(text).isEmpty())
             throw CommandFailure.usage(
                     text + " is not a path inside an artifact",
                     "write OWNER/NAME/PATH, without \"..\", or ./PATH for a pushed file of this machine");
-        return new LinkTarget(invocation, text);
     }
 
     LinkRequest request(TreesService trees, long lifetimeSeconds, boolean follows) throws AgentException, IOException {
@@ -40,13 +39,14 @@ record LinkTarget(Invocation invocation, String text) {
             try {
                 if (new ArtifactLookup(invocation).interpret(text, () -> new ContentResolver(invocation).resolve(text))
                         instanceof ArtifactLookup.Meaning.File(ContentResolver.Found file))
-                    return new LinkRequest(null, file.content().toString(), file.name(), lifetimeSeconds, follows);
+                    return new LinkRequest(
+                            null, file.content().toString(), file.name(), lifetimeSeconds, follows, null);
             } catch (CommandFailure e) {
                 if (e.status() != ExitStatus.NOT_FOUND || !Files.exists(localPath())) throw e;
                 reference = ofLocalPath(trees, follows);
             }
         }
-        return new LinkRequest(reference, null, null, lifetimeSeconds, follows);
+        return new LinkRequest(reference, null, null, lifetimeSeconds, follows, null);
     }
 
     private Path localPath() {

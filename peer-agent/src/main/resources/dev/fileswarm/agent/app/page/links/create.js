@@ -9,12 +9,14 @@ import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
 import { get, post, sentence } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
+import { Picker } from '/page/picker.js';
 
 /**
- * @typedef {{artifact: string} | {content: string, name: string}} Target `artifact` is `OWNER/NAME:VERSION`, which a path may follow
+ * @typedef {{artifact: string} | {content: string, name: string} | {upload: {folder: string}}} Target `artifact` is `OWNER/NAME:VERSION`, which a path may follow
  * @typedef {{name: string, url: string, expires: string, subject: string, loopback?: boolean, caveat?: ?string}} Link
  */
 
+const GIB = 2 ** 30;
 const HOUR_SECONDS = 3600;
 const LIFETIME_HOURS = { '1 hour': 1, '1 day': 24, '7 days': 7 * 24, '30 days': 30 * 24, '1 year': 365 * 24 };
 
@@ -32,6 +34,14 @@ export function LinkButton({ target, compact = false, text = 'Create link' }) {
   `;
 }
 
+/** @param {{onClose: () => void}} props */
+export function RequestFilesDialog({ onClose }) {
+  const { downloadFolder } = useAgent();
+  const [paths, setPaths] = useState(/** @type {?string[]} */ (null));
+  if (paths) return html`<${CreateLinkDialog} target=${{ upload: { folder: paths[0] } }} onClose=${onClose} />`;
+  return html`<${Picker} title="Request files" start=${downloadFolder} action="Use" onChoose=${setPaths} onClose=${onClose} />`;
+}
+
 /** @param {{target: Target, onClose: () => void}} props */
 function CreateLinkDialog({ target, onClose }) {
   const { hasGateway } = useAgent();
@@ -43,7 +53,7 @@ function CreateLinkDialog({ target, onClose }) {
   /** @param {FormData} fields */
   async function create(fields) {
     const follow = fields.has('follow');
-    const wanted = follow && 'artifact' in target ? { artifact: target.artifact.replace(/:[^/]*/, ':latest') } : target;
+    const wanted = withChoices(target, fields);
     try {
       if (!hasGateway) await post('gateway/start', true);
       const made = await post('gateway/links', { ...wanted, follow, lifetimeSeconds: Number(fields.get('hours')) * HOUR_SECONDS });
@@ -58,7 +68,12 @@ function CreateLinkDialog({ target, onClose }) {
     <button type="submit" class="primary" disabled=${!hasGateway && !setup}>${hasGateway ? 'Create' : 'Start gateway and create'}</button>
   `;
   return html`<${Dialog} title="Create link" onClose=${onClose} onSubmit=${create} actions=${actions}>
-    <p class="wrap">Anyone with the link can open <bdi>${subjectOf(target)}</bdi>, and nothing else.</p>
+    ${'upload' in target
+      ? html`<p class="wrap">Anyone with the link can add files to <bdi>${target.upload.folder}</bdi>, but not see or replace any.</p>
+          <label class="field">Limit in GiB <input name="gib" type="number" min="1" defaultValue="10" required /></label>
+          <label class="field">Limit in files <input name="files" type="number" min="1" defaultValue="10000" required /></label>
+          <label class="option"><input type="checkbox" name="offer" />Offer each file to every machine</label>`
+      : html`<p class="wrap">Anyone with the link can open <bdi>${subjectOf(target)}</bdi>, and nothing else.</p>`}
     <label class="field">
       Expires after
       <select name="hours">${Object.entries(LIFETIME_HOURS).map(([label, hours]) => html`<option value=${hours}>${label}</option>`)}</select>
@@ -69,8 +84,21 @@ function CreateLinkDialog({ target, onClose }) {
   <//>`;
 }
 
+/**
+ * @param {Target} target
+ * @param {FormData} fields
+ * @returns {Target}
+ */
+function withChoices(target, fields) {
+  if ('artifact' in target && fields.has('follow')) return { artifact: target.artifact.replace(/:[^/]*/, ':latest') };
+  if (!('upload' in target)) return target;
+  const limits = { maxBytes: Number(fields.get('gib')) * GIB, maxFiles: Number(fields.get('files')), offer: fields.has('offer') };
+  return { upload: { ...target.upload, ...limits } };
+}
+
 /** @param {Target} target */
 function subjectOf(target) {
+  if ('upload' in target) return `uploads to ${target.upload.folder}`;
   return 'artifact' in target ? target.artifact : target.name;
 }
 

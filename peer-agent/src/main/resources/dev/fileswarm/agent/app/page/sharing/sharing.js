@@ -15,6 +15,7 @@ import { post } from '/page/agent/api.js';
 import { useServed } from '/page/agent/lists.js';
 import { useAgent } from '/page/agent/state.js';
 import { ShareButtons } from '/page/browse/share.js';
+import { RequestFilesDialog } from '/page/links/create.js';
 import { Links } from '/page/links/list.js';
 import { Folders } from '/page/sharing/folders.js';
 import { OfferDialog } from '/page/sharing/offer.js';
@@ -55,6 +56,7 @@ export function SharingView({ tab }) {
   const shared = data ? html`<${Shared} items=${data} reload=${reload} onPush=${push} />` : html`<${Pending} what="the shared files" error=${error} />`;
   return html`
     <${ViewHeader} title="Sharing" subtitle=${totals}>
+      <button type="button" onClick=${() => setDialog({ type: RequestFilesDialog })}><${Icon} name="link" />Request files</button>
       <button type="button" onClick=${() => setDialog({ type: OfferDialog })}><${Icon} name="file" />Offer files</button>
       <button type="button" class="primary" onClick=${() => setDialog({ type: PushDialog })}><${Icon} name="package" />Push a folder</button>
     <//>

@@ -1,0 +1,120 @@
+package dev.fileswarm.agent.app.daemon;
+
+import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.layout.OwnFiles;
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.content.store.MountTable;
+import dev.fileswarm.agent.fleet.subscription.Subscriptions;
+import dev.fileswarm.agent.gateway.http.upload.UploadHost;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.gateway.LinkRequest;
+import dev.fileswarm.agent.service.offer.OfferRequest;
+import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
+import dev.fileswarm.agent.sharing.link.LinkRecord;
+import dev.fileswarm.agent.sharing.offer.Shares;
+import dev.fileswarm.agent.sharing.people.AgentLog;
+import dev.fileswarm.agent.sharing.tree.watch.Watches;
+import dev.fileswarm.protocol.TrackerFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Decides which folders of this machine take guests' files, and shares what arrives. */
+@NullMarked
+record UploadFolders(
+        AgentSettings settings, Shares shares, Watches watches, Subscriptions subscriptions, AgentLog inbox)
+        implements UploadHost {
+    /** Checks the folder of a new link. */
+    LinkRecord.Drop accept(LinkRequest.Upload wanted) throws AgentException, IOException {
+        if (wanted.maxBytes() < 1 || wanted.maxFiles() < 1)
+            throw ErrorCode.USAGE.exception("a link must take at least one byte and one file", "raise its limits");
+        if (!Files.isDirectory(Path.of(wanted.folder())))
+            throw ErrorCode.NO_SUCH_FOLDER.exception(
+                    wanted.folder() + " is not a folder", "create it, or check the path");
+        Path folder = Path.of(wanted.folder()).toRealPath();
+        if (!Files.isWritable(folder))
+            throw ErrorCode.NO_PERMISSION.exception(
+                    "the agent cannot write to " + folder, "check its owner and permissions");
+        Optional<String> objection = findObjection(folder, wanted.offer());
+        if (objection.isPresent())
+            throw ErrorCode.FILE_REFUSED.exception(
+                    folder + " takes no uploads, because " + objection.get(),
+                    "choose another folder"
+                            + (findObjection(folder, /* mayPublish= */ true).isEmpty()
+                                    ? ", or allow that with --offer"
+                                    : ""));
+        return new LinkRecord.Drop(
+                new LinkRequest.Upload(folder.toString(), wanted.maxBytes(), wanted.maxFiles(), wanted.offer()),
+                MountTable.read().above(folder));
+    }
+
+    @Override
+    public Optional<String> findObjection(Path folder, boolean mayPublish) {
+        if (folder.startsWith(realPathOf(settings.home()))
+                || OwnFiles.hold(HomeFile.KEY.in(folder))
+                || OwnFiles.isOne(TrackerFile.JOURNAL.in(folder))) return Optional.of("it has Fileswarm's own files");
+        if (Stream.of(System.getProperty("user.home"), System.getenv("HOME"))
+                .anyMatch(home -> home != null && realPathOf(Path.of(home)).startsWith(folder)))
+            return Optional.of("it is your home directory, or above it");
+        if (subscriptions.list().stream()
+                .map(SubscriptionStatus::subscription)
+                .anyMatch(subscription ->
+                        subscription.bucket().isEmpty() && folder.startsWith(realPathOf(subscription.folderPath()))))
+            return Optional.of("it belongs to a subscription");
+        return !mayPublish && isShared(folder)
+                ? Optional.of("it is watched or seeded, which would publish them")
+                : Optional.empty();
+    }
+
+    private boolean isShared(Path path) {
+        return Stream.concat(
+                        watches.list().stream().map(watch -> Path.of(watch.path())),
+                        shares.watchedFolders().stream().map(UploadFolders::realPathOf))
+                .anyMatch(path::startsWith);
+    }
+
+    private static Path realPathOf(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            return path;
+        }
+    }
+
+    @Override
+    public long spareBytesIn(Path folder) throws IOException {
+        // Some FUSE file systems report no sizes.
+        return folder.toFile().getTotalSpace() == 0
+                ? Long.MAX_VALUE
+                : settings.reservedSpace().spareBytesIn(folder);
+    }
+
+    @Override
+    public void publish(Path file) {
+        if (isShared(file)) return;
+        try {
+            shares.offer(
+                    new OfferRequest(List.of(file.toString()), null, null, /* sha1= */ false, /* watch= */ false),
+                    event -> {
+                        if (event instanceof AgentEvent.Refused refused)
+                            tellOwner("cannot offer " + file + ": " + refused.message());
+                    });
+        } catch (AgentException e) {
+            tellOwner("cannot offer " + file + ": " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void tellOwner(String text) {
+        inbox.alert(Advice.of(Printable.escaped(text)));
+    }
+}

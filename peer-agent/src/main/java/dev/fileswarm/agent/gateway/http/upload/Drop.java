@@ -1,0 +1,180 @@
+package dev.fileswarm.agent.gateway.http.upload;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.Permissions;
+import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.gateway.http.Links;
+import dev.fileswarm.agent.gateway.http.Refusal;
+import dev.fileswarm.agent.service.gateway.LinkRequest;
+import dev.fileswarm.agent.sharing.link.LinkRecord;
+import dev.fileswarm.agent.sharing.link.LinkStore;
+import dev.fileswarm.protocol.content.Digest;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The uploads of one link. A part's lock is taken before this one. Thread-safe. */
+final class Drop {
+    private static final Duration ABANDONED = Duration.ofDays(1);
+    private static final int MAX_NAMED = 10;
+
+    private final LinkRecord link;
+    private final LinkStore links;
+    private final DropFolder folder;
+    private final Allowance allowance;
+    private final Map<String, Part> parts = new ConcurrentHashMap<>();
+    private final Set<String> toldProblems = ConcurrentHashMap.newKeySet();
+
+    @GuardedBy("this")
+    private boolean isRestored;
+
+    @GuardedBy("this")
+    private PathList.Builder untold = new PathList.Builder();
+
+    Drop(LinkRecord link, LinkStore links, UploadHost host) throws IOException {
+        this.link = link;
+        this.links = links;
+        this.folder = new DropFolder(Objects.requireNonNull(link.drop()), host, this::tellProblem);
+        this.allowance = new Allowance(limits(), links.receiptsOf(link));
+    }
+
+    LinkRequest.Upload limits() {
+        return folder.drop().upload();
+    }
+
+    Instant expires() {
+        return link.expires();
+    }
+
+    DropFolder folder() {
+        return folder;
+    }
+
+    Allowance allowance() {
+        return allowance;
+    }
+
+    void requireLive() throws Refusal {
+        if (!links.isLive(link))
+            throw links.find(link.id()).isPresent() ? Links.expired(link.expires()) : Links.invalid();
+    }
+
+    /** Fails where a new file would. */
+    void requireRoom(long bytes) throws Refusal, IOException {
+        folder.locate(List.of());
+        allowance.require("", bytes);
+        folder.requireRoom(bytes);
+    }
+
+    /** Starts an upload that ends with its request. */
+    Part begin(GuestPath path, long length) throws Refusal, IOException {
+        return begin(Digest.sha256(UUID.randomUUID().toString()).toString(), path, length)
+                .orElseThrow();
+    }
+
+    /** Starts an upload, or finds the one with this key. Empty if that has finished. */
+    synchronized Optional<Part> begin(String key, GuestPath path, long length) throws Refusal, IOException {
+        Optional<Part> known = find(key);
+        if (known.isPresent() || allowance.sizeOfFinished(key).isPresent()) return known;
+        folder.locate(path.folders());
+        allowance.reserve(key, Math.max(0, length));
+        try {
+            folder.requireRoom(Math.max(0, length));
+            if (!hasPartsFolder()) Files.createDirectory(link.partsFolder(), Permissions.attribute(0700));
+            Part part = new Part(this, Files.createFile(link.partsFolder().resolve(key)), path, length);
+            parts.put(key, part);
+            return Optional.of(part);
+        } catch (Refusal | IOException e) {
+            allowance.release(key);
+            throw e;
+        }
+    }
+
+    synchronized Optional<Part> find(String key) throws Refusal, IOException {
+        restore();
+        return Optional.ofNullable(parts.get(key));
+    }
+
+    private synchronized void restore() throws Refusal, IOException {
+        if (isRestored) return;
+        folder.locate(List.of());
+        if (hasPartsFolder()) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(
+                    link.partsFolder(), file -> !file.getFileName().toString().contains("."))) {
+                for (Path file : files) restore(file);
+            }
+        }
+        isRestored = true;
+    }
+
+    private void restore(Path file) throws Refusal, IOException {
+        Part part = Part.restore(this, file)
+                .filter(found -> allowance.sizeOfFinished(found.key()).isEmpty())
+                .orElse(null);
+        if (part == null) {
+            Files.deleteIfExists(Part.recordOf(file));
+            Files.delete(file);
+        } else {
+            parts.put(part.key(), part);
+            allowance.count(part.key(), part.length());
+        }
+    }
+
+    private boolean hasPartsFolder() {
+        return Files.isDirectory(link.partsFolder(), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    synchronized void forget(Part part) {
+        parts.remove(part.key());
+        allowance.release(part.key());
+    }
+
+    void arrived(Path placed) {
+        if (!Files.isRegularFile(placed)) return;
+        synchronized (this) {
+            untold.add(folder.drop().folder().relativize(placed).toString());
+        }
+        if (limits().offer()) folder.host().publish(placed);
+    }
+
+    /** Each is told once, so that a guest cannot flood the inbox. */
+    void tellProblem(String reason) {
+        if (toldProblems.add(reason))
+            folder.host()
+                    .tellOwner("uploads to " + limits().folder() + " by " + link.name() + " are refused, because "
+                            + reason);
+    }
+
+    synchronized void tellArrivals() {
+        PathList files = untold.build();
+        untold = new PathList.Builder();
+        if (files.count() > 0)
+            folder.host()
+                    .tellOwner("a guest has uploaded " + Count.of(files.count(), "file") + " to " + limits().folder()
+                            + ": " + files.names(MAX_NAMED));
+    }
+
+    /** Deletes the abandoned parts, and their folder once it is empty. */
+    void sweep(Instant now) throws Refusal, IOException {
+        if (links.isLive(link) && hasPartsFolder()) restore();
+        for (Part part : parts.values()) {
+            if (!links.isLive(link) || part.lastWrite().plus(ABANDONED).isBefore(now)) part.discard();
+        }
+        synchronized (this) {
+            if (parts.isEmpty() && hasPartsFolder()) Folders.deleteRecursively(link.partsFolder());
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.fileswarm.agent.gateway.http.upload;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.gateway.http.Refusal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+
+/** One unfinished upload. No lock is held while a client is awaited, so a new connection takes over from a dead one. Thread-safe. */
+final class Part {
+    static final long UNKNOWN_LENGTH = -1;
+    private static final String RECORD_SUFFIX = ".json";
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final long ROOM_CHECK_BYTES = 1 << 20;
+
+    /** Stored beside an upload that can be resumed. Its data is not synced, so that counts only until the machine's next boot. */
+    private record Resumable(String path, long length, String boot) {}
+
+    private final Drop drop;
+    private final Path file;
+    private final GuestPath path;
+    private final long length;
+
+    @GuardedBy("this")
+    private long offset;
+
+    @GuardedBy("this")
+    private boolean hasEnded;
+
+    Part(Drop drop, Path file, GuestPath path, long length) throws IOException {
+        this.drop = drop;
+        this.file = file;
+        this.path = path;
+        this.length = length;
+        this.offset = Files.size(file);
+    }
+
+    /** Empty unless an earlier run has left this file to be resumed. */
+    static Optional<Part> restore(Drop drop, Path file) throws Refusal, IOException {
+        Resumable stored =
+                StoredJson.readIfIntact(recordOf(file), Resumable.class).orElse(null);
+        if (stored == null
+                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                || !(isPlaced(file) || bootId().equals(stored.boot()))) return Optional.empty();
+        return Optional.of(new Part(drop, file, GuestPath.parse(stored.path()), stored.length()));
+    }
+
+    synchronized void makeResumable() throws IOException {
+        if (!hasEnded && !Files.exists(recordOf(file)))
+            Files.writeString(recordOf(file), StoredJson.text(new Resumable(path.text(), length, bootId())));
+    }
+
+    private static String bootId() throws IOException {
+        Path id = Path.of("/proc/sys/kernel/random/boot_id");
+        return Files.isReadable(id)
+                ? Files.readString(id).strip()
+                : "process " + ProcessHandle.current().pid();
+    }
+
+    static Path recordOf(Path file) {
+        return file.resolveSibling(file.getFileName() + RECORD_SUFFIX);
+    }
+
+    /** An agent that was killed just after placing a file has left it with both names. */
+    private static boolean isPlaced(Path file) throws IOException {
+        return !Files.getAttribute(file, "unix:nlink").equals(1);
+    }
+
+    String key() {
+        return file.getFileName().toString();
+    }
+
+    long length() {
+        return length;
+    }
+
+    synchronized long offset() {
+        return offset;
+    }
+
+    Instant lastWrite() {
+        return Instant.ofEpochMilli(file.toFile().lastModified());
+    }
+
+    /** Appends a request's body. */
+    void receive(InputStream body, long start) throws Refusal, IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        try (SteadyFile out = open()) {
+            long at = start;
+            for (int count = read(body, buffer); count >= 0; count = read(body, buffer)) {
+                write(out, ByteBuffer.wrap(buffer, 0, count), at);
+                at += count;
+            }
+        }
+    }
+
+    /** Tells a client's failure from one of the disk. */
+    static int read(InputStream body, byte[] buffer) throws Refusal {
+        try {
+            return body.read(buffer);
+        } catch (IOException e) {
+            throw new Refusal(400, "the upload has ended early, so the file has not arrived", "send it again");
+        }
+    }
+
+    SteadyFile open() throws IOException {
+        return SteadyFile.openForWriting(file);
+    }
+
+    synchronized void write(SteadyFile out, ByteBuffer bytes, long at) throws Refusal, IOException {
+        drop.requireLive();
+        requireOffset(at);
+        long end = at + bytes.remaining();
+        if (length == UNKNOWN_LENGTH) {
+            drop.allowance().reserve(key(), end);
+        } else if (end > length) {
+            discard();
+            throw tooLong();
+        }
+        if (at / ROOM_CHECK_BYTES != end / ROOM_CHECK_BYTES) drop.folder().requireRoom(bytes.remaining());
+        out.write(bytes, at);
+        offset = end;
+    }
+
+    static Refusal tooLong() {
+        return new Refusal(413, "the file is longer than declared", "send it again, with its present size");
+    }
+
+    synchronized void requireOffset(long at) throws Refusal {
+        if (hasEnded || at != offset)
+            throw new Refusal(409, "this upload is not at byte " + at, "ask for its offset with HEAD");
+    }
+
+    /** Places the file if it has all its bytes, and returns how many it has. So no client hears of the last byte before the file is durable. */
+    synchronized long settle() throws Refusal, IOException {
+        if (drop.allowance().sizeOfFinished(key()).isPresent()) return offset;
+        drop.requireLive();
+        requireOffset(offset);
+        if (offset < length) return offset;
+        Path placed = null;
+        if (!isPlaced(file)) {
+            SteadyFile.sync(file);
+            placed = drop.folder().place(file, path);
+        }
+        drop.allowance().finish(key());
+        discard();
+        if (placed != null) drop.arrived(placed);
+        return offset;
+    }
+
+    /** Does nothing to a file that has been placed. */
+    synchronized void discard() throws IOException {
+        if (hasEnded) return;
+        hasEnded = true;
+        try {
+            Files.deleteIfExists(recordOf(file));
+            Files.deleteIfExists(file);
+        } finally {
+            drop.forget(this);
+        }
+    }
+}

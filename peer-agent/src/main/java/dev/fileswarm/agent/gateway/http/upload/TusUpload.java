@@ -1,0 +1,127 @@
+package dev.fileswarm.agent.gateway.http.upload;
+
+import dev.fileswarm.agent.gateway.http.Exchange;
+import dev.fileswarm.agent.gateway.http.Refusal;
+import dev.fileswarm.protocol.content.Digest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One request of the tus protocol, version 1.0, with its extensions for creation and termination. */
+record TusUpload(Exchange exchange, Drop drop) {
+    private static final String VERSION = "1.0.0";
+    private static final String BODY_TYPE = "application/offset+octet-stream";
+
+    /** No guest's file can have this name. */
+    private static final String FOLDER = ".tus";
+
+    static boolean isAskedFor(Exchange exchange, List<String> names) {
+        return exchange.method().equals("OPTIONS")
+                || exchange.header("Tus-Resumable").isPresent()
+                || names.indexOf(FOLDER) == 0;
+    }
+
+    void answer(List<String> names) throws Refusal, IOException {
+        exchange.setHeader("Tus-Resumable", VERSION);
+        exchange.setHeader("Tus-Version", VERSION);
+        String method = exchange.header("X-HTTP-Method-Override").orElse(exchange.method());
+        if (method.equals("OPTIONS")) {
+            exchange.setHeader("Tus-Extension", "creation,creation-with-upload,termination");
+            exchange.setHeader("Tus-Max-Size", Long.toString(drop.limits().maxBytes()));
+            exchange.setStatus(204);
+        } else if (!exchange.header("Tus-Resumable").equals(Optional.of(VERSION))) {
+            throw new Refusal(
+                    412, "only tus " + VERSION + " is supported", "send the header Tus-Resumable: " + VERSION);
+        } else if (names.isEmpty() && method.equals("POST")) {
+            create();
+        } else if (names.size() == 2 && names.getFirst().equals(FOLDER)) {
+            resume(method, names.getLast());
+        } else {
+            throw unknown();
+        }
+    }
+
+    /** With the client's own id, a repeated request finds its upload, so a lost answer makes no second file. */
+    private void create() throws Refusal, IOException {
+        long length = number("Upload-Length");
+        GuestPath path =
+                GuestPath.parse(metadata("filename").orElse(metadata("name").orElse("upload")));
+        if (exchange.requestLength() > length || (path.name() == null && length > 0)) throw Part.tooLong();
+        String key = Digest.sha256(path.text() + "\n" + length + "\n"
+                        + metadata("id").orElseGet(() -> UUID.randomUUID().toString()))
+                .toString();
+        Part part = drop.begin(key, path, length).orElse(null);
+        if (part != null) {
+            part.makeResumable();
+            if (hasData() && part.offset() == 0) part.receive(exchange.requestBody(), 0);
+        }
+        exchange.setHeader("Location", exchange.publicPath() + "/" + FOLDER + "/" + key);
+        report(201, part == null ? length : part.settle());
+    }
+
+    private void resume(String method, String key) throws Refusal, IOException {
+        Part part = drop.find(key).orElse(null);
+        long length = part != null
+                ? part.length()
+                : drop.allowance().sizeOfFinished(key).orElseThrow(TusUpload::unknown);
+        switch (method) {
+            case "HEAD" -> exchange.setHeader("Upload-Length", Long.toString(length));
+            case "PATCH" -> append(part, length);
+            case "DELETE" -> {
+                if (part == null) throw new Refusal(409, "that file has arrived", "ask the link's owner to delete it");
+                part.discard();
+                exchange.setStatus(204);
+                return;
+            }
+            default -> throw unknown();
+        }
+        report(method.equals("HEAD") ? 200 : 204, part == null ? length : part.settle());
+    }
+
+    private void append(@Nullable Part part, long length) throws Refusal, IOException {
+        if (!hasData()) throw new Refusal(415, "the body has another type", "send it as " + BODY_TYPE);
+        long offset = number("Upload-Offset");
+        if (part != null) part.requireOffset(offset);
+        else if (offset != length) throw new Refusal(409, "that file has arrived", "ask for its offset with HEAD");
+        if (exchange.requestLength() > length - offset) throw Part.tooLong();
+        if (part != null) part.receive(exchange.requestBody(), offset);
+    }
+
+    private void report(int status, long offset) {
+        exchange.setHeader("Upload-Offset", Long.toString(offset));
+        exchange.setStatus(status);
+    }
+
+    private boolean hasData() {
+        return exchange.header("Content-Type").equals(Optional.of(BODY_TYPE));
+    }
+
+    private long number(String header) throws Refusal {
+        return exchange.header(header)
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::parseLong)
+                .orElseThrow(() -> new Refusal(
+                        400, "the header " + header + " is missing or malformed", "send a number of bytes"));
+    }
+
+    private Optional<String> metadata(String key) throws Refusal {
+        try {
+            return Stream.of(exchange.header("Upload-Metadata").orElse("").split(",", -1))
+                    .map(pair -> pair.strip().split(" ", 2))
+                    .filter(pair -> pair.length == 2 && pair[0].equals(key))
+                    .map(pair -> new String(Base64.getDecoder().decode(pair[1]), StandardCharsets.UTF_8))
+                    .findFirst();
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(400, "the metadata \"" + key + "\" is not Base64", "encode it as tus specifies");
+        }
+    }
+
+    private static Refusal unknown() {
+        return new Refusal(404, "no such upload", "start it again, with a POST to the link");
+    }
+}
