@@ -175,8 +175,8 @@ class GatewayUploadsTest {
                 "a\u202Eb"
             })
     void a_bad_name_is_refused(String name) throws Exception {
-        assertThat(put(Exchange.encode(name), "x")).isEqualTo(400);
-        assertThat(put(Exchange.encode(name).replace("%2F", "/"), "x")).isEqualTo(400);
+        announce(Exchange.encode(name), 1, 400).close();
+        announce(Exchange.encode(name).replace("%2F", "/"), 1, 400).close();
         assertThat(create(name, 1, "x").statusCode()).isEqualTo(400);
         assertThat(files()).isEmpty();
     }
