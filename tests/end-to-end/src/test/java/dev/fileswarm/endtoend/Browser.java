@@ -205,7 +205,6 @@ final class Browser implements AutoCloseable {
         return strings(run("return Array.from(document.querySelectorAll(arguments[0]), (e) => e.innerText)", css));
     }
 
-    /** Types into whichever element has the focus. */
     /** Drops a file or folder on the page, as a file manager does. */
     void drop(Path path) {
         Map<String, Object> data =
@@ -214,6 +213,7 @@ final class Browser implements AutoCloseable {
             driver.executeCdpCommand("Input.dispatchDragEvent", Map.of("type", type, "x", 200, "y", 200, "data", data));
     }
 
+    /** Types into whichever element has the focus. */
     void press(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
     }
