@@ -52,7 +52,7 @@ build_programs() {
 # has_changed MODULE STAMP
 has_changed() {
     [ -n "$(find "$root/pom.xml" "$root/$1/pom.xml" "$root/$1/src/main" "$root/protocol/pom.xml" "$root/protocol/src/main" \
-        "$root/web/kit" -type f -newer "$2" 2>/dev/null | head -n 1)" ]
+        "$root/web/kit" "$root/openapi/gateway.yaml" -type f -newer "$2" 2>/dev/null | head -n 1)" ]
 }
 
 # build_if_stale [COMMAND]: with FILESWARM_NO_BUILD, only checks that the program for the command exists.

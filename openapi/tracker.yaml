@@ -5,7 +5,8 @@ info:
 
     1. **Register:** open `POST /api/v1/peers` and press Execute. If the name is taken, choose another. A closed tracker also needs `joinSecret`.
     2. **Authorize:** the tracker's Swagger UI now sends the response's `token`. To use another token, press Authorize.
-    3. **Offer, list and search:** execute the next operations. Other clients send `Authorization: Bearer TOKEN`.
+    3. **Offer, list and search:** execute the next operations. Other clients send `Authorization: Bearer TOKEN`. `GET /api/v1/paths`, in the section *paths*, searches inside pushed folders.
+    4. **Download and upload:** use a gateway, which has [its own contract](/openapi/gateway.yaml). `fileswarm gateway` runs one, and the tracker's `--gateway-url` names it here.
 
     Bodies are JSON, times are ISO 8601 in UTC, and binary values are base64url without padding. Integers have no decimal point or exponent. Unknown fields and parameters are rejected. Errors are RFC 9457 problems with a stable `code`. Writes are safe to retry. Lists are paged: pass a page's `next` as `after`.
   license:
@@ -15371,6 +15372,10 @@ components:
           type: integer
           format: int64
           description: The bytes of those files.
+        url:
+          type: string
+          description: "Where the gateway serves it. Absent without a gateway, and\
+            \ for a private artifact."
       required:
       - files
       - folder
@@ -15392,6 +15397,10 @@ components:
         size:
           type: integer
           format: int64
+        url:
+          type: string
+          description: "Where the gateway serves it. Absent without a gateway, and\
+            \ for a private artifact."
         version:
           type: integer
           format: int64
@@ -18105,6 +18114,12 @@ components:
             Absent before version 0.3.0.
           items:
             type: string
+        gatewayUrl:
+          type: string
+          description: "The base URL of a gateway, which serves files over HTTP as\
+            \ /openapi/gateway.yaml describes. Absent unless the operator has named\
+            \ one."
+          example: http://files.example:7380
         leaseSeconds:
           type: integer
           format: int64

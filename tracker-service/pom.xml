@@ -144,6 +144,13 @@
                 <directory>../web/kit</directory>
                 <targetPath>META-INF/resources/kit</targetPath>
             </resource>
+            <resource>
+                <directory>../openapi</directory>
+                <includes>
+                    <include>gateway.yaml</include>
+                </includes>
+                <targetPath>static/openapi</targetPath>
+            </resource>
         </resources>
         <plugins>
             <plugin>

@@ -43,9 +43,9 @@ export function FolderPath({ top, folder, linkTo }) {
 /**
  * Marks the entry that the route names as its `file`. Further properties go to the table.
  *
- * @param {{rows: Child[], folder: string, linkTo: (path: string) => string, linkToFile?: (path: string) => string, actions: (child: Child) => View}} props
+ * @param {{rows: Child[], folder: string, linkTo: (path: string) => string, linkToFile?: (path: string) => string, actions: (child: Child) => View, actionsWidth?: string}} props
  */
-export function FolderTable({ folder, linkTo, linkToFile, actions, ...table }) {
+export function FolderTable({ folder, linkTo, linkToFile, actions, actionsWidth = '3rem', ...table }) {
   const current = useRoute().params.get('file');
   const links = { folder: linkTo, file: linkToFile, link: undefined };
   const linkToChild = (/** @type {Child} */ { kind, name }) => links[kind]?.(joinPath(folder, name));
@@ -60,7 +60,7 @@ export function FolderTable({ folder, linkTo, linkToFile, actions, ...table }) {
     ...${table}
     label="Files of this version"
     rowKey=${nameOf}
-    columns=${[...columnsFor(linkToChild), { key: 'actions', label: 'Actions', width: '3rem', actions: true, render: actions }]}
+    columns=${[...columnsFor(linkToChild), { key: 'actions', label: 'Actions', width: actionsWidth, actions: true, render: actions }]}
     defaultSort=${{ key: 'name' }}
     current=${current}
     onOpen=${open}

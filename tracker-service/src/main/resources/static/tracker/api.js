@@ -4,7 +4,7 @@ import { Store } from '/kit/store.js';
 
 /** @import { Params } from '/kit/router.js' */
 
-/** @typedef {{trackerId: string, version: string, open: boolean}} Tracker */
+/** @typedef {{trackerId: string, version: string, open: boolean, gatewayUrl?: string}} Tracker */
 /** @typedef {{healthy: boolean, latencyMillis: number, clockSkewMillis: number, writable?: boolean}} StoreStatus */
 /** @typedef {{peers: number, peersOnline: number, offers: number, offeredBytesOnline: number, truncated: boolean, operator: boolean, store: StoreStatus}} Overview */
 /** @typedef {{name: string, online: boolean, lastSeenAt: string, registeredAt: string, addresses?: {host: string, tcpPort: number}[]}} Peer */

@@ -12,6 +12,7 @@ import { Empty } from '/kit/status.js';
 import { removeOffer } from './actions.js';
 import { request } from './api.js';
 import { Copies } from './copies.js';
+import { GatewayLink, offerUrl } from './gateway.js';
 import { describeLength, ListTable, useList } from './list.js';
 import { PathResults, usePathSearch } from './paths.js';
 import { useSession } from './session.js';
@@ -53,7 +54,7 @@ const COLUMNS = [
 ];
 
 export function FilesView() {
-  const { operator } = useSession().overview;
+  const { tracker, overview } = useSession();
   const { params } = useRoute();
   const q = params.get('q') ?? '';
   const list = useList(['offers'], { q });
@@ -68,8 +69,9 @@ export function FilesView() {
 
   /** @param {Offer} offer */
   const renderActions = (offer) => html`
+    <${GatewayLink} url=${offerUrl(tracker, offer)} name=${offer.name} />
     <${CopyButton} compact label="Copy download command" text=${`fileswarm get ${offer.content}`} />
-    ${operator &&
+    ${overview.operator &&
     html`<button type="button" class="quiet small" title="Remove" aria-label="Remove ${offer.name}" onClick=${() => removeOffer(offer).then(list.refresh)}>
       <${Icon} name="trash" />
     </button>`}
@@ -90,7 +92,7 @@ export function FilesView() {
         label="Files"
         list=${list}
         rowKey=${(/** @type {Offer} */ offer) => `${offer.owner}/${offer.content}/${offer.name}`}
-        columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: '5rem', actions: true, render: renderActions }]}
+        columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: tracker.gatewayUrl ? '7.5rem' : '5rem', actions: true, render: renderActions }]}
         defaultSort=${{ key: 'name' }}
         empty=${empty}
       />

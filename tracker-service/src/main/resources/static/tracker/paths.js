@@ -10,6 +10,7 @@ import { href, useRoute } from '/kit/router.js';
 import { Card, ViewHeader } from '/kit/shell.js';
 import { Notice } from '/kit/status.js';
 import { request, statusOf, token } from './api.js';
+import { GatewayLink } from './gateway.js';
 import { Pending, useList } from './list.js';
 
 /** @import { Child } from '/kit/folder.js' */
@@ -38,7 +39,7 @@ export function PathResults({ search: { data, error } }) {
   return html`<${FoundPaths}
     found=${data}
     linkTo=${(/** @type {FoundPath} */ file) => href(['files', file.owner, file.name], placeOf(file.path))}
-    actions=${(/** @type {FoundPath} */ file) => html`<${CopyCommand} reference=${referenceOf(file)} compact />`}
+    actions=${(/** @type {FoundPath & {url?: string}} */ file) => html`<${RowActions} reference=${referenceOf(file)} url=${file.url} />`}
   />`;
 }
 
@@ -50,10 +51,10 @@ export function FolderView({ owner, name }) {
   const rows = useMemo(() => list.items?.map((entry) => ({ ...entry, kind: entry.folder ? 'folder' : 'file' })), [list.items]);
   const reference = [owner, name, folder].filter(Boolean).join('/');
   const linkTo = (/** @type {string} */ path) => href(['files', owner, name], { path });
-  const actions = (/** @type {Child} */ child) => html`<${CopyCommand} reference=${joinPath(reference, child.name)} compact />`;
+  const actions = (/** @type {Child & {url?: string}} */ child) => html`<${RowActions} reference=${joinPath(reference, child.name)} url=${child.url} />`;
   const entries =
     rows && statusOf(list.error) !== 404
-      ? html`<${FolderTable} key=${folder} rows=${rows} folder=${folder} linkTo=${linkTo} actions=${actions} onEndReached=${list.loadMore} />`
+      ? html`<${FolderTable} key=${folder} rows=${rows} folder=${folder} linkTo=${linkTo} actions=${actions} actionsWidth="5rem" onEndReached=${list.loadMore} />`
       : html`<${Pending} what="the folder" error=${list.error} />`;
   return html`
     <${ViewHeader} title=${`${owner}/${name}`} crumbs=${[{ label: 'Files', href: href(['files']) }]} subtitle="The current version, as its publisher has listed it">
@@ -63,6 +64,11 @@ export function FolderView({ owner, name }) {
     <div class="toolbar"><${FolderPath} top=${name} folder=${folder} linkTo=${linkTo} /></div>
     ${token.value ? html`<${Card} flush>${entries}<//>` : html`<${SignInNotice} />`}
   `;
+}
+
+/** @param {{reference: string, url?: string}} props */
+function RowActions({ reference, url }) {
+  return html`<${GatewayLink} url=${url} name=${reference} /><${CopyCommand} reference=${reference} compact />`;
 }
 
 /** @param {{reference: string, compact?: boolean}} props */

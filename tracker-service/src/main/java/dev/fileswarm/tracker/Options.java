@@ -7,6 +7,8 @@ import dev.fileswarm.tracker.peer.address.Network;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,8 @@ final class Options {
 
     /** A name, an IPv4 address, or an IPv6 address in brackets, as they stand in URLs. */
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+]");
+
+    private static final Pattern BASE_URL = Pattern.compile("https?://(" + HOST + ")(:[1-9]\\d{0,4})?(/[^?#]*)?");
 
     private Options() {}
 
@@ -81,6 +85,19 @@ final class Options {
                         + "\" for --allowed-hosts (use a name or address without a port, such as tracker.example)");
         }
         return texts;
+    }
+
+    /** Returns the URL without a trailing slash. A refusal does not repeat the text, which may contain a token. */
+    static String baseUrl(String source, String text) {
+        try {
+            URI url = new URI(text);
+            if (BASE_URL.matcher(text).matches() && url.getPort() <= 65_535)
+                return url.toASCIIString().replaceFirst("/+$", "");
+        } catch (URISyntaxException e) {
+            // Refused below.
+        }
+        throw StartFailure.wrong("invalid URL for " + source
+                + " (use one without a password or query, such as http://files.example:7380)");
     }
 
     static Map<String, Long> limits(List<String> texts) {

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 
 @CommandLine.Command(
@@ -25,7 +26,8 @@ import picocli.CommandLine;
             "  fileswarm tracker --backup tracker.backup",
             "",
             "Environment:",
-            "  FILESWARM_MONGODB_URI   MongoDB URI, used if no option gives one"
+            "  FILESWARM_MONGODB_URI   MongoDB URI, used if no option gives one",
+            "  FILESWARM_GATEWAY_URL   Default for --gateway-url"
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
@@ -33,6 +35,8 @@ import picocli.CommandLine;
         abbreviateSynopsis = true,
         versionProvider = Version.class)
 final class TrackerCommand implements Runnable {
+    private static final String GATEWAY_VARIABLE = "FILESWARM_GATEWAY_URL";
+
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
@@ -55,6 +59,12 @@ final class TrackerCommand implements Runnable {
             paramLabel = "ADDR",
             description = "Host, HOST:PORT or URL to put in the join link (default: this machine's addresses).")
     private String advertise;
+
+    @CommandLine.Option(
+            names = "--gateway-url",
+            paramLabel = "URL",
+            description = "Send browsers and curl to this gateway for downloads. Anyone who can connect sees the URL.")
+    private String gatewayUrl;
 
     @CommandLine.Option(
             names = "--data",
@@ -192,9 +202,17 @@ final class TrackerCommand implements Runnable {
                 Options.hosts(allowedHosts),
                 Options.limits(limits),
                 advertise == null ? null : AdvertisedAddress.parse(advertise),
+                gatewayUrl(environment),
                 agentArchives == null ? null : Options.agentArchives(agentArchives),
                 operatorTokenFile,
                 InvitationFile.readAll(invitationFiles),
                 backups.plan());
+    }
+
+    private Optional<String> gatewayUrl(Map<String, String> environment) {
+        if (gatewayUrl != null) return Optional.of(Options.baseUrl("--gateway-url", gatewayUrl));
+        return Optional.ofNullable(environment.get(GATEWAY_VARIABLE))
+                .filter(text -> !text.isBlank())
+                .map(text -> Options.baseUrl(GATEWAY_VARIABLE, text));
     }
 }

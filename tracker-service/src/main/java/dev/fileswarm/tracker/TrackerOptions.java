@@ -32,6 +32,7 @@ record TrackerOptions(
         List<String> allowedHosts,
         Map<String, Long> limits,
         AdvertisedAddress advertised,
+        Optional<String> gatewayUrl,
         Path agentArchives,
         Path operatorTokenFile,
         List<InvitationFile> invitations,

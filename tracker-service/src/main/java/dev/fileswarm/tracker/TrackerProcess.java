@@ -3,6 +3,7 @@ package dev.fileswarm.tracker;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
+import dev.fileswarm.tracker.gateway.Gateway;
 import dev.fileswarm.tracker.install.AgentArchives;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.peer.member.HalfDoneRemovals;
@@ -193,6 +194,7 @@ final class TrackerProcess implements AutoCloseable {
         properties.put(
                 "spring.mongodb.database", store == null ? options.mongoUri().database() : Options.DATABASE);
         options.limits().forEach((limit, most) -> properties.put("fileswarm.limits." + limit, most));
+        options.gatewayUrl().ifPresent(url -> properties.put(Gateway.URL_PROPERTY, url));
         properties.put(TomcatFolders.PROPERTY, data.file(TrackerFile.TOMCAT));
         properties.put(AgentArchives.CACHE_PROPERTY, data.file(TrackerFile.AGENT_ARCHIVE));
         if (options.agentArchives() != null) properties.put(AgentArchives.FOLDER_PROPERTY, options.agentArchives());

@@ -32,6 +32,7 @@ class TrackerOptionsTest {
                 hosts,
                 Map.of(),
                 null,
+                Optional.empty(),
                 null,
                 null,
                 List.of(),

@@ -2,6 +2,7 @@ package dev.fileswarm.tracker.contract;
 
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.gateway.Gateway;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
@@ -29,7 +30,9 @@ class ContractConfiguration implements WebMvcConfigurer {
             1. **Register:** open `POST /api/v1/peers` and press Execute. If the name is taken, choose another. \
             A closed tracker also needs `joinSecret`.
             2. **Authorize:** the tracker's Swagger UI now sends the response's `token`. To use another token, press Authorize.
-            3. **Offer, list and search:** execute the next operations. Other clients send `Authorization: Bearer TOKEN`.
+            3. **Offer, list and search:** execute the next operations. Other clients send `Authorization: Bearer TOKEN`. \
+            `GET /api/v1/paths`, in the section *paths*, searches inside pushed folders.
+            4. **Download and upload:** use a gateway, which has [its own contract](/openapi/gateway.yaml). GATEWAY
 
             Bodies are JSON, times are ISO 8601 in UTC, and binary values are base64url without padding. \
             Integers have no decimal point or exponent. Unknown fields and parameters are rejected. \
@@ -55,12 +58,15 @@ class ContractConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    OpenAPI contract() {
+    OpenAPI contract(Gateway gateway) {
+        String whereItIs = gateway.url()
+                .map(url -> "This tracker's gateway is <" + url + "/>.")
+                .orElse("`fileswarm gateway` runs one, and the tracker's `--gateway-url` names it here.");
         return new OpenAPI()
                 .info(new Info()
                         .title("Fileswarm tracker")
                         .version("1")
-                        .description(DESCRIPTION)
+                        .description(DESCRIPTION.replace("GATEWAY", whereItIs))
                         .license(new License().name("Apache-2.0").identifier("Apache-2.0")))
                 .servers(List.of(new Server().url("/").description("This tracker")))
                 .components(new Components()

@@ -7,5 +7,5 @@
  */
 @org.springframework.modulith.ApplicationModule(
         type = org.springframework.modulith.ApplicationModule.Type.OPEN,
-        allowedDependencies = {"shared", "problem", "limit", "store", "audit", "invitation"})
+        allowedDependencies = {"shared", "problem", "limit", "store", "audit", "invitation", "gateway"})
 package dev.fileswarm.tracker.peer;

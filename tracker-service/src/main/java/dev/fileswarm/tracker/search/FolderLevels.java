@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.search;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.tracker.gateway.Gateway;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Cursor;
@@ -19,9 +21,11 @@ class FolderLevels {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     private final PathIndexes indexes;
+    private final Gateway gateway;
 
-    FolderLevels(PathIndexes indexes) {
+    FolderLevels(PathIndexes indexes, Gateway gateway) {
         this.indexes = indexes;
+        this.gateway = gateway;
     }
 
     @Schema(
@@ -35,9 +39,16 @@ class FolderLevels {
             int files,
 
             @Schema(description = "The bytes of those files.")
-            long size) {
+            long size,
+
+            @Schema(description = SharedFolder.GATEWAY_URL) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String url) {
         Child plus(Child other) {
-            return new Child(name, true, files + other.files, size + other.size);
+            return new Child(name, true, files + other.files, size + other.size, url);
+        }
+
+        Child linkedTo(Gateway gateway, SharedFolder shared, String prefix) {
+            return new Child(name, folder, files, size, shared.urlAt(gateway, prefix + name + (folder ? "/" : "")));
         }
     }
 
@@ -49,7 +60,7 @@ class FolderLevels {
         indexOf(shared).filesBelow(prefix).forEach(file -> {
             String[] names = file.path().substring(prefix.length()).split("/", 2);
             if (names[0].compareTo(previous) <= 0) return;
-            first.merge(names[0], new Child(names[0], names.length > 1, 1, file.sizeBytes()), Child::plus);
+            first.merge(names[0], new Child(names[0], names.length > 1, 1, file.sizeBytes(), null), Child::plus);
             if (first.size() > limit + 1) first.pollLastEntry();
         });
         if (first.isEmpty() && after == null && !path.isEmpty()) {
@@ -57,7 +68,10 @@ class FolderLevels {
                     ErrorCode.FOLDER_NOT_FOUND,
                     shared.artifact() + " has no files below this path. Check the path: case matters.");
         }
-        return Page.cut(List.copyOf(first.values()), limit, child -> Cursor.FOLDER_ENTRIES.behind(child.name()));
+        List<Child> children = first.values().stream()
+                .map(child -> child.linkedTo(gateway, shared, prefix))
+                .toList();
+        return Page.cut(children, limit, child -> Cursor.FOLDER_ENTRIES.behind(child.name()));
     }
 
     private PathIndex indexOf(SharedFolder shared) {

@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.search;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.listing.ListedFile;
+import dev.fileswarm.tracker.gateway.Gateway;
 import dev.fileswarm.tracker.shared.Cursor;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayDeque;
@@ -19,9 +21,11 @@ import org.springframework.stereotype.Service;
 @Service
 class PathSearch {
     private final PathIndexes indexes;
+    private final Gateway gateway;
 
-    PathSearch(PathIndexes indexes) {
+    PathSearch(PathIndexes indexes, Gateway gateway) {
         this.indexes = indexes;
+        this.gateway = gateway;
     }
 
     @Schema(
@@ -35,7 +39,10 @@ class PathSearch {
             long size,
 
             @Schema(description = "Whether the owner is online.")
-            boolean online) {}
+            boolean online,
+
+            @Schema(description = SharedFolder.GATEWAY_URL) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String url) {}
 
     @Schema(
             name = "FoundPaths",
@@ -77,7 +84,7 @@ class PathSearch {
             return new Turn(new Position(position.tier(), position.turn() + 1, position.folder()), folder, matches);
         }
 
-        Found found() {
+        Found found(Gateway gateway) {
             ListedFile file = matches.current();
             return new Found(
                     folder.artifact().owner().value(),
@@ -85,7 +92,8 @@ class PathSearch {
                     folder.version(),
                     file.path(),
                     file.sizeBytes(),
-                    folder.online());
+                    folder.online(),
+                    folder.urlAt(gateway, file.path()));
         }
     }
 
@@ -105,7 +113,7 @@ class PathSearch {
                 turns.add(turn.next());
                 if (Position.ORDER.compare(turn.position(), last) <= 0) continue;
                 if (items.size() == limit) return new Result(items, last.cursor(), unsearched);
-                items.add(turn.found());
+                items.add(turn.found(gateway));
                 last = turn.position();
             }
         }

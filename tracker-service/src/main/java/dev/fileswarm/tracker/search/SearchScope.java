@@ -64,6 +64,7 @@ class SearchScope {
                         version.artifact(),
                         version.number(),
                         sight.see(version.tag().owner()).online(),
+                        version.tag().audience().isPrivate(),
                         listings.get(ListingStore.idOf(version))))
                 .sorted(Comparator.comparing(SharedFolder::key))
                 .toList();

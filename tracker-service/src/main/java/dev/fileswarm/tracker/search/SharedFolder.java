@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.search;
 
 import dev.fileswarm.tracker.artifact.ArtifactId;
+import dev.fileswarm.tracker.gateway.Gateway;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +10,20 @@ import org.jspecify.annotations.Nullable;
  * @param online whether the owner is online
  * @param listing null if there is none for this caller
  */
-record SharedFolder(ArtifactId artifact, long version, boolean online, ListingStore.@Nullable Head listing) {
+record SharedFolder(
+        ArtifactId artifact, long version, boolean online, boolean isPrivate, ListingStore.@Nullable Head listing) {
+    static final String GATEWAY_URL =
+            "Where the gateway serves it. Absent without a gateway, and for a private artifact.";
+
+    /** Null for a private artifact, which a gateway hides by default. */
+    @Nullable
+    String urlAt(Gateway gateway, String path) {
+        return isPrivate
+                ? null
+                : gateway.urlOf(artifact.owner(), artifact.name(), version, path)
+                        .orElse(null);
+    }
+
     String key() {
         return artifact.owner().lowerCase() + "/" + artifact.name();
     }

@@ -6,7 +6,17 @@
  * <p>Cannot tell whether a listing is true, and never changes an artifact.
  */
 @ApplicationModule(
-        allowedDependencies = {"shared", "problem", "limit", "store", "peer", "content", "artifact", "rollout"})
+        allowedDependencies = {
+            "shared",
+            "problem",
+            "limit",
+            "store",
+            "peer",
+            "content",
+            "artifact",
+            "rollout",
+            "gateway"
+        })
 @NullMarked
 package dev.fileswarm.tracker.search;
 

@@ -9,6 +9,7 @@ import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
+import dev.fileswarm.tracker.gateway.Gateway;
 import dev.fileswarm.tracker.shared.Cursor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -121,6 +122,26 @@ public class PathSearchTest {
         assertThat(answers.get()).isEqualTo(before);
         assertThat(found(tracker().api().as(tracker().operatorToken()), "q=secret"))
                 .hasSize(2);
+    }
+
+    @Test
+    void only_public_paths_are_linked_to_the_gateway() {
+        TestVersion docs = push("docs", 1, "a b/é;#%2F.txt");
+        String folder = "https://files.example/team/artifacts/" + ann.name() + "/docs/v1/a%20b/";
+        String file = folder + "%C3%A9%3B%23%252F.txt";
+        List<String> requests = List.of(query("q="), level(), level() + "?path=a%20b");
+        assertThat(urls(ben.api(), requests)).isEmpty();
+
+        try (TestTracker other = tracker().another(Map.of(Gateway.URL_PROPERTY, "https://files.example/team"))) {
+            Api there = other.api().as(ben.token());
+            assertThat(urls(there, requests)).containsExactly(file, folder, file);
+
+            ann.api()
+                    .send("PUT", docs.path() + "/readers", Api.body("readers", List.of(ben.name())))
+                    .is(200);
+            assertThat(found(there, "q=")).hasSize(1);
+            assertThat(urls(there, requests)).isEmpty();
+        }
     }
 
     @Test
@@ -310,6 +331,12 @@ public class PathSearchTest {
     private List<String> found(Api caller, String parameters) {
         return caller.items(query(parameters), 1_000).stream()
                 .map(item -> item.path("path").asString())
+                .toList();
+    }
+
+    private static List<String> urls(Api caller, List<String> requests) {
+        return requests.stream()
+                .flatMap(path -> caller.get(path).is(200).json().findValuesAsString("url").stream())
                 .toList();
     }
 

@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.peer.account;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.protocol.TrackerFeature;
+import dev.fileswarm.tracker.gateway.Gateway;
 import dev.fileswarm.tracker.peer.Presence;
 import dev.fileswarm.tracker.peer.address.AccessSettings;
 import dev.fileswarm.tracker.peer.signing.Cluster;
@@ -12,6 +14,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -31,12 +34,19 @@ class TrackerController {
 
     private final Cluster cluster;
     private final AccessSettings access;
+    private final Gateway gateway;
     private final Clock clock;
     private final String version;
 
-    TrackerController(Cluster cluster, AccessSettings access, Clock clock, ObjectProvider<BuildProperties> build) {
+    TrackerController(
+            Cluster cluster,
+            AccessSettings access,
+            Gateway gateway,
+            Clock clock,
+            ObjectProvider<BuildProperties> build) {
         this.cluster = cluster;
         this.access = access;
+        this.gateway = gateway;
         this.clock = clock;
         BuildProperties properties = build.getIfAvailable();
         this.version = properties == null ? "development" : properties.getVersion();
@@ -74,7 +84,16 @@ class TrackerController {
             String clusterKey,
 
             @ArraySchema(arraySchema = @Schema(description = FEATURES))
-            List<String> features) {}
+            List<String> features,
+
+            @Schema(
+                    description =
+                            "The base URL of a gateway, which serves files over HTTP as /openapi/gateway.yaml describes."
+                                    + " Absent unless the operator has named one.",
+                    example = "http://files.example:7380")
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+            @Nullable
+            String gatewayUrl) {}
 
     @Operation(
             operationId = "getTracker",
@@ -91,6 +110,7 @@ class TrackerController {
                 clock.instant(),
                 Presence.LEASE.toSeconds(),
                 cluster.publicKey(),
-                TrackerFeature.LISTED_NAMES);
+                TrackerFeature.LISTED_NAMES,
+                gateway.url().orElse(null));
     }
 }

@@ -16,7 +16,7 @@ public enum LauncherWord {
     TRACKER(
             "Run a tracker, which machines use to find each other",
             "--advertise --agent-archives --allowed-hosts --backup --backup-dir --backup-every --backup-keep"
-                    + " --bind --certificate --data --help --insecure-http --invitation-file --limits"
+                    + " --bind --certificate --data --gateway-url --help --insecure-http --invitation-file --limits"
                     + " --management-bind --management-port --mongodb --mongodb-file --open --operator-token-file --port"
                     + " --private-key --recover --restore --trusted-proxies --version",
             "fileswarm tracker",
