@@ -301,8 +301,8 @@ paths:
         "201": { $ref: "#/components/responses/Stored" }
         "400": { $ref: "#/components/responses/BadUpload" }
         "403": { $ref: "#/components/responses/InvalidLink" }
-        "409": { $ref: "#/components/responses/Conflict" }
         "410": { $ref: "#/components/responses/ExpiredLink" }
+        "411": { $ref: "#/components/responses/NoLength" }
         "413": { $ref: "#/components/responses/OverLimit" }
         "429": { $ref: "#/components/responses/TooManyUploads" }
         "503": { $ref: "#/components/responses/FolderMissing" }
@@ -327,6 +327,7 @@ paths:
         "410": { $ref: "#/components/responses/ExpiredLink" }
         "412": { $ref: "#/components/responses/OtherTusVersion" }
         "413": { $ref: "#/components/responses/OverLimit" }
+        "415": { $ref: "#/components/responses/OtherBodyType" }
         "429": { $ref: "#/components/responses/TooManyUploads" }
         "503": { $ref: "#/components/responses/FolderMissing" }
         "507": { $ref: "#/components/responses/DiskFull" }
@@ -356,8 +357,8 @@ paths:
         "201": { $ref: "#/components/responses/Stored" }
         "400": { $ref: "#/components/responses/BadUpload" }
         "403": { $ref: "#/components/responses/InvalidLink" }
-        "409": { $ref: "#/components/responses/Conflict" }
         "410": { $ref: "#/components/responses/ExpiredLink" }
+        "411": { $ref: "#/components/responses/NoLength" }
         "413": { $ref: "#/components/responses/OverLimit" }
         "429": { $ref: "#/components/responses/TooManyUploads" }
         "503": { $ref: "#/components/responses/FolderMissing" }
@@ -400,6 +401,7 @@ paths:
         "410": { $ref: "#/components/responses/ExpiredLink" }
         "412": { $ref: "#/components/responses/OtherTusVersion" }
         "413": { $ref: "#/components/responses/OverLimit" }
+        "415": { $ref: "#/components/responses/OtherBodyType" }
         "429": { $ref: "#/components/responses/TooManyUploads" }
         "503": { $ref: "#/components/responses/FolderMissing" }
         "507": { $ref: "#/components/responses/DiskFull" }
@@ -415,6 +417,7 @@ paths:
         "204": { $ref: "#/components/responses/Discarded" }
         "403": { $ref: "#/components/responses/InvalidLink" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
         "410": { $ref: "#/components/responses/ExpiredLink" }
         "412": { $ref: "#/components/responses/OtherTusVersion" }
         default: { $ref: "#/components/responses/Error" }
@@ -523,7 +526,7 @@ components:
     Upload-Metadata:
       name: Upload-Metadata
       in: header
-      description: The word `filename`, a space, and the file's path in Base64.
+      description: The word `filename`, a space, and the file's path in Base64. With a further pair `id`, a repeated request finds the same upload.
       schema: { type: string }
     Upload-Offset:
       name: Upload-Offset
@@ -589,12 +592,14 @@ components:
       description: What the gateway supports.
       headers:
         Tus-Extension: { required: true, schema: { type: string } }
+        Tus-Max-Size: { required: true, schema: { type: integer, format: int64 } }
         Tus-Version: { required: true, schema: { type: string } }
     Offset:
       description: How many bytes the gateway has.
       headers:
         Tus-Resumable: { required: true, schema: { type: string } }
         Upload-Offset: { required: true, schema: { type: integer, format: int64 } }
+        Upload-Length: { schema: { type: integer, format: int64 }, description: Only for HEAD. }
     Discarded:
       description: The bytes are deleted.
     Error:
@@ -627,7 +632,13 @@ components:
       description: The name or the body is invalid.
     Conflict:
       $ref: "#/components/responses/Error"
-      description: A file is in the way of a folder, or the tus offset is wrong.
+      description: The tus offset is wrong, or the upload has already finished.
+    NoLength:
+      $ref: "#/components/responses/Error"
+      description: The request has neither a length nor a chunked body.
+    OtherBodyType:
+      $ref: "#/components/responses/Error"
+      description: The body has none of the listed types.
     OtherTusVersion:
       $ref: "#/components/responses/Error"
       description: The client does not speak tus 1.0.0.

@@ -15,18 +15,18 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Validates values against the JSON schemas of an OpenAPI document. Each schema is compiled at its first use. Thread-safe. */
 @NullMarked
-final class ContractSchemas {
+public final class ContractSchemas {
     private final SchemaRegistry registry = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
     private final Map<JsonNode, Schema> compiled = new ConcurrentHashMap<>();
     private final JsonNode components;
 
-    ContractSchemas(JsonNode document) {
+    public ContractSchemas(JsonNode document) {
         components = document.required("components").deepCopy();
         // The contract leaves answers open for later releases. A fake must not invent fields.
         for (JsonNode schema : components.required("schemas")) ((ObjectNode) schema).put("additionalProperties", false);
     }
 
-    List<String> violations(JsonNode schema, String json) {
+    public List<String> violations(JsonNode schema, String json) {
         try {
             return violations(schema, JsonMapper.shared().readValue(json, JsonNode.class));
         } catch (JacksonException e) {
