@@ -1,4 +1,4 @@
-# A whole Fileswarm on one machine: MongoDB in three copies, two trackers behind a balancer, a seed and two peers.
+# A whole Fileswarm on one machine: MongoDB in three copies, two trackers behind a balancer, a seed, two peers and a gateway.
 #
 #   docker compose up -d          (docker-compose up -d with compose 1.29)
 #   docker/smoke                  offers a file at one peer and fetches it at the other
@@ -6,7 +6,10 @@
 #
 # The trackers are open to whoever reaches the balancer, which listens on loopback of this machine alone. docs/reference/operations.md
 # says what to change for others. Images and places are variables: FILESWARM_JAVA_IMAGE, FILESWARM_MAVEN_IMAGE,
-# FILESWARM_BALANCER_IMAGE, FILESWARM_MONGODB_IMAGE, FILESWARM_PORT, FILESWARM_HOSTS, FILESWARM_SEED, FILESWARM_MONGODB_URI.
+# FILESWARM_BALANCER_IMAGE, FILESWARM_MONGODB_IMAGE, FILESWARM_PORT, FILESWARM_GATEWAY_PORT, FILESWARM_HOSTS,
+# FILESWARM_SEED, FILESWARM_MONGODB_URI.
+
+x-gateway-url: &gateway-url "http://127.0.0.1:${FILESWARM_GATEWAY_PORT:-8480}"
 
 x-confined: &confined
   restart: unless-stopped
@@ -58,6 +61,7 @@ x-tracker: &tracker
     - --allowed-hosts=balancer,${FILESWARM_HOSTS:-localhost}
   expose: ["8421"]
   environment:
+    FILESWARM_GATEWAY_URL: *gateway-url
     FILESWARM_JAVA_OPTS: -Xmx512m
     FILESWARM_MONGODB_URI: ${FILESWARM_MONGODB_URI:-mongodb://mongodb-one,mongodb-two,mongodb-three/fileswarm?replicaSet=rs0}
   tmpfs: ["/tmp:mode=1777,size=64m"]
@@ -151,6 +155,14 @@ services:
     command: ["peer", "peer-two", "--port-range", "7000-7000"]
     volumes: ["peer-two:/data"]
 
+  # Clients need the token or a link. With --open, any web page could read the files by DNS rebinding.
+  gateway:
+    <<: *peer
+    command: ["gateway", "--bind", "0.0.0.0", "--url", *gateway-url, "--port-range", "7000-7000"]
+    environment: { FILESWARM_JOIN_LINK: "http://balancer:8420", FILESWARM_NODE_NAME: gateway }
+    volumes: ["gateway:/data", "uploads:/srv/uploads"]
+    ports: ["127.0.0.1:${FILESWARM_GATEWAY_PORT:-8480}:7380"]
+
 networks:
   # MongoDB has no login here: nobody but the trackers gets to it.
   store: { internal: true }
@@ -168,3 +180,5 @@ volumes:
   seed:
   peer-one:
   peer-two:
+  gateway:
+  uploads:

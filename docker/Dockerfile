@@ -24,6 +24,8 @@ RUN command -v curl || ! command -v apt-get || \
 ENV FILESWARM_NO_TRAIN=1 FILESWARM_HOME=/data PATH=/opt/fileswarm/bin:$PATH
 # Any UID can enter /data, the working folder. The keys in it have modes of their own.
 RUN install -d -m 711 -o 10001 -g 10001 /data
+# A volume takes the owner of its mount point, and guests cannot upload into the home.
+RUN install -d -o 10001 -g 10001 /srv/uploads
 COPY docker/health /opt/fileswarm/health
 USER 10001:10001
 WORKDIR /data

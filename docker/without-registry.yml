@@ -23,3 +23,4 @@ services:
   seed: { build: *build }
   peer-one: { build: *build }
   peer-two: { build: *build }
+  gateway: { build: *build }

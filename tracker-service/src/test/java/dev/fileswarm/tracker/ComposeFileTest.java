@@ -46,6 +46,27 @@ class ComposeFileTest {
     }
 
     @Test
+    void ports_are_published_on_loopback_only() {
+        SERVICES.forEach((name, service) -> assertThat(list(service.getOrDefault("ports", List.of())))
+                .as(name)
+                .allMatch(port -> port.toString().startsWith("127.0.0.1:")));
+    }
+
+    @Test
+    void the_trackers_name_the_published_gateway_which_needs_its_token() {
+        Map<String, Object> gateway = SERVICES.get("gateway");
+        String url =
+                "http://" + list(gateway.get("ports")).getFirst().toString().replaceFirst(":7380$", "");
+
+        assertThat(list(gateway.get("command")))
+                .map(Object::toString)
+                .containsSequence("--url", url)
+                .doesNotContain("--open");
+        for (String name : List.of("tracker-one", "tracker-two"))
+            assertThat(map(SERVICES.get(name).get("environment"))).containsEntry("FILESWARM_GATEWAY_URL", url);
+    }
+
+    @Test
     void mongodb_is_pinned_to_the_tested_release_series() {
         String tested = matches("\nversion=(\\S+)", text(".ci/mongodb")).getFirst();
 
