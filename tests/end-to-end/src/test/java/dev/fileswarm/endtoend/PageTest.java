@@ -520,6 +520,10 @@ class PageTest {
         browser.click(ROW + " a", "v1");
         browser.await(".notice", "No machine online serves all of v1");
         browser.click(ROW + " a", "figures");
+        browser.await(ROW, "plot.svg");
+        browser.click("button", "Create link");
+        browser.await("dialog", "paula/paper:v1/figures,");
+        browser.confirm("Cancel");
         browser.click(ROW + " a", "plot.svg");
         browser.await("img[src^='data:image/svg+xml']"); // a blob would have the page's origin
         browser.click(".view-header a", "figures");

@@ -49,10 +49,12 @@ import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -182,12 +184,14 @@ public final class Gateways implements GatewayService, AutoCloseable {
                 agent.name(), parts.tracker(), parts.pool(), parts.artifacts().mirrorSignatures(), reader);
     }
 
-    /** For the wildcard address, names the host that the agent advertises, else the machine's first address. */
+    /** For the wildcard address, names the host that the agent advertises, else the machine's first address, preferably of IPv4. */
     private String url(GatewaySettings settings, int port) {
         String host = settings.bind().getHostAddress();
         if (settings.bind().isAnyLocalAddress()) {
             host = agent.host()
-                    .or(() -> MachineAddresses.routable().stream().findFirst().map(InetAddress::getHostAddress))
+                    .or(() -> MachineAddresses.routable().stream()
+                            .min(Comparator.comparing(Inet6Address.class::isInstance))
+                            .map(InetAddress::getHostAddress))
                     .orElse("localhost");
         }
         if (host.contains(":") && !host.startsWith("[")) host = "[" + host.replaceFirst("%.*", "") + "]";

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** The names under which an update keeps the user's side of a conflict, such as {@code draft (conflict, ben).md}. */
 public final class ConflictNames {
     private static final String MARK = " (conflict, ";
-    private static final Pattern NAME = Pattern.compile("(?s).+ \\(conflict, [^ ()]+( [0-9]+)?\\)(\\.[^.]*)?");
+    private static final Pattern NAME = Pattern.compile("(?s).+ \\(conflict, [^ ()]+( [0-9]+)?\\)(\\.tar)?(\\.[^.]*)?");
 
     private ConflictNames() {}
 

@@ -134,7 +134,7 @@ public final class Exchange {
     }
 
     /** The encoded path as the client knows it: with a proxy's prefix and a link's id, and without a trailing slash. */
-    public String publicPath() throws Refusal {
+    String publicPath() throws Refusal {
         String prefix = publicUrl == null ? "" : URI.create(publicUrl).getRawPath();
         return parsePath().stream().map(name -> "/" + encode(name)).collect(Collectors.joining("", prefix, ""));
     }

@@ -186,13 +186,15 @@ class GatewayUploadsTest {
         Files.createSymbolicLink(folder.resolve("up"), folder.getParent());
         Files.createSymbolicLink(folder.resolve("x.sh"), folder.resolveSibling("outside"));
         String longest = "n".repeat(251) + ".txt";
-        for (String name : List.of("up/a", "x.sh", longest, longest, "Ma%CC%88rz", ""))
+        for (String name : List.of("up/a", "x.sh", "a.tar.gz", "a.tar.gz", longest, longest, "Ma%CC%88rz", ""))
             assertThat(put(name, "text")).isEqualTo(201);
 
         assertThat(put("n" + longest, "x")).isEqualTo(400);
         assertThat(files())
                 .containsExactlyInAnyOrder(
                         "up (2)/a",
+                        "a.tar.gz",
+                        "a (2).tar.gz",
                         "x (2).sh",
                         longest,
                         "n".repeat(247) + " (2).txt",
@@ -249,7 +251,7 @@ class GatewayUploadsTest {
                 socket.getOutputStream().write("3\r\nabc\r\n".getBytes(StandardCharsets.UTF_8));
             }
         }
-        String upload = header(create("long", 3, "a"), "Location");
+        String upload = link + header(create("long", 3, "a"), "Location");
         assertThat(tus("PATCH", upload, "bcd", "Upload-Offset", "1").statusCode())
                 .isEqualTo(413);
         assertThat(tus("DELETE", upload, "").statusCode()).isEqualTo(204);
@@ -261,7 +263,7 @@ class GatewayUploadsTest {
     @ParameterizedTest
     @ValueSource(strings = {"created", "half", "written", "linked", "answered", "rebooted"})
     void it_resumes_to_exactly_one_file(String step) throws Exception {
-        String upload = header(create("a", 4, step.equals("answered") ? "text" : "te"), "Location");
+        String upload = link + header(create("a", 4, step.equals("answered") ? "text" : "te"), "Location");
         Path part = folder.resolve(files().getFirst());
         Path record = Path.of(part + ".json");
         gateway.close();

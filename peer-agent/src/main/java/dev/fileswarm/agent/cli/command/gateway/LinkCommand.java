@@ -81,7 +81,7 @@ public final class LinkCommand extends Command {
         try {
             print(agent.gateway().link(request));
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.GATEWAY_NOT_RUNNING) || !mayStart) throw e;
+            if (!e.is(ErrorCode.GATEWAY_NOT_RUNNING) || !mayStart) throw subject.explain(e);
             GuestGateway gateway = new GuestGateway(invocation());
             output().note("links need the gateway, this machine's web server. " + gateway.describe());
             if (!startGateway && !new Confirmation(invocation()).ask("Start the gateway?")) throw e;

@@ -49,6 +49,15 @@ record LinkTarget(Invocation invocation, String text) {
         return new LinkRequest(reference, null, null, lifetimeSeconds, follows, null);
     }
 
+    /** {@code OWNER/NAME} looks like a relative path, which the user may have meant. */
+    AgentException explain(AgentException failure) {
+        return failure.is(ErrorCode.ARTIFACT_NOT_FOUND)
+                        && !LOCAL_PATH.matcher(text).matches()
+                        && Files.exists(localPath())
+                ? failure.reworded(String.valueOf(failure.getMessage()), Advice.didYouMean(ShellWord.of("./" + text)))
+                : failure;
+    }
+
     private Path localPath() {
         return invocation.surroundings().resolve(Path.of(text));
     }

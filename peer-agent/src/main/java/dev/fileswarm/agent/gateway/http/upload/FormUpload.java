@@ -49,7 +49,7 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
         String boundary = exchange.header("Content-Type")
                 .filter(type -> type.startsWith("multipart/form-data"))
                 .map(MultiPart::extractBoundary)
-                .orElseThrow(() -> new Refusal(415, "the body is not a form with files", "run: curl -T FILE URL"));
+                .orElseThrow(() -> new Refusal(415, "the body is not a form with files", "curl -T FILE URL"));
         drop.requireRoom(Math.max(0, exchange.requestLength() - OVERHEAD_BYTES));
         FormUpload form = new FormUpload(drop);
         try {

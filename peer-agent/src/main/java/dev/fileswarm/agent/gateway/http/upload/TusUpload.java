@@ -60,7 +60,9 @@ record TusUpload(Exchange exchange, Drop drop) {
             part.makeResumable();
             if (hasData() && part.offset() == 0) part.receive(exchange.requestBody(), 0);
         }
-        exchange.setHeader("Location", exchange.publicPath() + "/" + FOLDER + "/" + key);
+        // Relative, so that it holds both behind a proxy's prefix and without it.
+        exchange.setHeader(
+                "Location", (exchange.hasTrailingSlash() ? "" : exchange.path().getLast() + "/") + FOLDER + "/" + key);
         report(201, part == null ? length : part.settle());
     }
 

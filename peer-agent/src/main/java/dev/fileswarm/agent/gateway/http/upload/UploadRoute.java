@@ -70,7 +70,7 @@ public final class UploadRoute implements Route {
             throw new Refusal(400, "PUT cannot resume an upload", "send the whole file, or use tus");
         if (exchange.header("Content-Length").isEmpty()
                 && exchange.header("Transfer-Encoding").isEmpty())
-            throw new Refusal(411, "the request has no body", "run: curl -T FILE URL");
+            throw new Refusal(411, "the request has no body", "curl -T FILE URL");
         boolean isUnnamed = names.isEmpty() || exchange.hasTrailingSlash();
         GuestPath path = GuestPath.of(
                 isUnnamed

@@ -73,7 +73,7 @@ export function ArtifactView({ owner, name }) {
       subtitle=${version.message ? html`<bdi class="wrap">${version.message}</bdi>` : undefined}
       badge=${html`<${LocalState} content=${version.body} />`}
     >
-      <${ShareButtons} item=${item} />
+      <${ShareButtons} item=${{ ...item, reference: [item.reference, params.get('path')].filter(Boolean).join('/') }} />
       ${version.owner.toLowerCase() === agent.status.name.toLowerCase() && html`<button type="button" onClick=${() => setShowsWriters(true)}>Writers</button>`}
       <button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>
       ${version.isListed && html`<${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>`}

@@ -8,7 +8,6 @@ import { useAgent } from '/page/agent/state.js';
 import { useIndexQuery } from '/page/browse/index-query.js';
 import { downloadPath, startDownloads } from '/page/browse/start.js';
 import { DownloadFolder } from '/page/download-folder.js';
-import { LinkButton } from '/page/links/create.js';
 import { ActionButton, Pending } from '/page/widgets.js';
 
 /** @import { Child } from '/kit/folder.js' */
@@ -41,7 +40,6 @@ export function Tree({ item, folder, linkTo, linkToFile }) {
     <div class="toolbar">
       <${FolderPath} top=${item.name} folder=${folder} linkTo=${linkTo} />
       ${folder && chosen.length === 0 && html`<${ActionButton} icon="download" action=${() => downloadPath(agent, item, folder)}>Download this folder<//>`}
-      ${folder && chosen.length === 0 && html`<${LinkButton} target=${{ artifact: `${item.reference}/${folder}` }} text="Link this folder" />`}
       ${chosen.length > 0 &&
       html`<${ActionButton} kind="primary" icon="download" action=${downloadChosen}>
         Download ${chosen.length} selected (${size(chosen.reduce((sum, child) => sum + child.size, 0))})

@@ -23,12 +23,12 @@ const LIFETIME_HOURS = { '1 hour': 1, '1 day': 24, '7 days': 7 * 24, '30 days': 
 /** The margin that the QR standard asks for, in modules. */
 const QUIET_ZONE = 4;
 
-/** @param {{target: Target, compact?: boolean, text?: string}} props */
-export function LinkButton({ target, compact = false, text = 'Create link' }) {
+/** @param {{target: Target, compact?: boolean}} props */
+export function LinkButton({ target, compact = false }) {
   const [isOpen, setOpen] = useState(false);
   return html`
-    <button type="button" class=${compact ? 'quiet small' : ''} aria-label=${text} title=${text} onClick=${() => setOpen(true)}>
-      <${Icon} name="link" />${!compact && text}
+    <button type="button" class=${compact ? 'quiet small' : ''} aria-label="Create link" title="Create link" onClick=${() => setOpen(true)}>
+      <${Icon} name="link" />${!compact && 'Create link'}
     </button>
     ${isOpen && html`<${CreateLinkDialog} target=${target} onClose=${() => setOpen(false)} />`}
   `;

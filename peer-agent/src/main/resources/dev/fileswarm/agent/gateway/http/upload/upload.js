@@ -26,7 +26,7 @@ class Refusal extends Error {
   /** @param {XMLHttpRequest} answer */
   constructor(answer) {
     const isText = answer.getResponseHeader('Content-Type')?.startsWith('text/plain');
-    super(isText ? answer.responseText.trim().replace('\ntry: ', '; ') : `the server answered ${answer.status}`);
+    super(isText ? answer.responseText.trim().replace('\ntry: ', '; ') : `a proxy answered ${answer.status} ${answer.statusText}; tell the link's owner`);
     this.status = answer.status;
   }
 }
@@ -106,8 +106,7 @@ async function transfer(item, isRetry) {
   const { path, file } = item;
   const creation = { 'Upload-Length': file.size, 'Upload-Metadata': `filename ${base64(path)},id ${base64(`${batch} ${file.lastModified}`)}` };
   let answer = await send('POST', './', creation, file.size > SMALL_FILE_BYTES || isRetry ? new Blob() : file, () => {});
-  // Relative, since a proxy may add a prefix that the gateway does not know.
-  const url = `.tus/${answer.getResponseHeader('Location')?.split('/').pop()}`;
+  const url = String(answer.getResponseHeader('Location'));
   for (;;) {
     const offset = Number(answer.getResponseHeader('Upload-Offset'));
     setSent(item, offset);
@@ -224,9 +223,9 @@ function summary() {
 function draw() {
   redraw ||= setTimeout(() => {
     redraw = 0;
-    const megabytes = (/** @type {number} */ bytes) => (bytes / 1e6).toFixed(1);
+    const mebibytes = (/** @type {number} */ bytes) => (bytes / 2 ** 20).toFixed(1);
     const details = [
-      isBusy() && `${megabytes(totals.sentBytes)} of ${megabytes(totals.bytes)} MB. Keep this page open.`,
+      isBusy() && `${mebibytes(totals.sentBytes)} of ${mebibytes(totals.bytes)} MiB. Keep this page open; if it closes, choose the same files to continue.`,
       totals.waiting > 0 && 'The connection is lost; sending continues when it is back.',
       totals.hidden > 0 && `Hidden files are left out: ${totals.hidden}.`,
     ];
