@@ -36,6 +36,9 @@ class LevelDiskUseTest {
     /** The index and the cut list of 16 versions, either of which may be partial and have a map. */
     private static final int MAX_CACHED_FILES = 16 * 3;
 
+    /** Admits a step's weights, but not those of all steps. */
+    private static final long HISTORY_MIB = 80;
+
     private static final int MAX_FILES = 120;
 
     @TempDir
@@ -49,6 +52,7 @@ class LevelDiskUseTest {
     @BeforeEach
     void start() throws IOException {
         network = Network.start(folder);
+        Files.writeString(network.folder("anna").resolve("config.toml"), "history-size = \"" + HISTORY_MIB + "MiB\"\n");
         network.peer("anna");
         source = network.folder("checkpoint");
         random.nextBytes(weights);
@@ -111,7 +115,11 @@ class LevelDiskUseTest {
     /** Counting the files finds small leftovers too. The catalogue holds 45 s of writes, so its size depends on the pace. */
     private void assertHolds(String machine, int versions) {
         assertThat(namesIn(machine + "/store/trees")).as(machine).hasSize(versions);
-        assertThat(bytesOf(machine) - catalogueBytesOf(machine)).as(machine).isLessThan((versions + 1L) * WEIGHT_BYTES);
+        long historyBytes = bytesOf(machine + "/store/history");
+        assertThat(historyBytes).as(machine).isLessThanOrEqualTo(machine.equals("anna") ? HISTORY_MIB << 20 : 0);
+        assertThat(bytesOf(machine) - catalogueBytesOf(machine) - historyBytes)
+                .as(machine)
+                .isLessThan((versions + 1L) * WEIGHT_BYTES);
         assertThat(filesOf(machine)).as(machine).hasSizeLessThan(MAX_FILES);
     }
 

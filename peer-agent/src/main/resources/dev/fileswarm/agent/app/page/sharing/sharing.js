@@ -119,7 +119,6 @@ function Shared({ items, reload, onPush }) {
   return html`
     ${hasGateway && html`<${Notice}>The gateway's cache uses ${size(gatewayCacheBytes)}. Machines download from it too.<//>`}
     <${Watches} onPush=${onPush} onStop=${stopWatch} />
-    <${Links} />
     <div class="toolbar">
       <${SearchField} label="Search shared files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
       ${chosen.length > 0 && html`<${ActionButton} icon="close" action=${() => stopSharing(chosen)}>Stop sharing ${chosen.length} selected<//>`}
@@ -143,6 +142,7 @@ function Shared({ items, reload, onPush }) {
             <//>`}
       />
     <//>`}
+    <${Links} />
   `;
 }
 
