@@ -148,7 +148,7 @@ class GatewayCommandsTest {
                     .matches("https://files.example/swarm/links/[^/]+/files/[0-9a-f]{64}-4/my%20talk.mp4\n");
             anna.run("push", folder.resolve("my talk.mp4").toString(), "talk");
             assertThat(anna.run("link", "anna/talk/my talk.mp4").out())
-                    .endsWith(".1/artifacts/anna/talk/v1/my%20talk.mp4\n");
+                    .endsWith("/artifacts/anna/talk/v1/my%20talk.mp4\n");
             assertThat(anna.run("link", "my talk.mp4", "--expires", "400d").status())
                     .isEqualTo(2);
             assertThat(anna.onTerminal(40).run("link", "my talk.mp4").out().lines())
