@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,22 +21,26 @@ record PageStep(String machine, String command, String output) {
 
     /** Reads a page's steps. The machines get a prefix, because test classes share a tracker. */
     static List<PageStep> parse(String page, String namePrefix) {
-        return STEP.matcher(page.replaceAll("\\b(anna|ben)\\b", namePrefix + "$1"))
+        return STEP.matcher(page.replaceAll("\\b(anna|ben|vault)\\b", namePrefix + "$1"))
                 .results()
                 .map(step -> new PageStep(step.group(1), step.group(2), step.group(3)))
                 .toList();
     }
 
-    /** Runs the command and checks its result. Where the page tells its reader to wait, the command is repeated. */
-    void check(Fileswarm fileswarm, Path userHome) {
-        if (command.endsWith("# after a moment")) {
-            await(command).atMost(Fileswarm.TIMEOUT).untilAsserted(() -> checkOnce(fileswarm, userHome));
-        } else {
-            checkOnce(fileswarm, userHome);
-        }
+    /** Fills in a shell variable that the page tells its reader to set. */
+    PageStep with(String variable, String value) {
+        return new PageStep(machine, command.replace("${" + variable + "}", value), output);
     }
 
-    private void checkOnce(Fileswarm fileswarm, Path userHome) {
+    /** Runs the command, checks its result and returns its output. Where the page tells its reader to wait, the command is repeated. */
+    String check(Fileswarm fileswarm, Path userHome) {
+        if (!command.endsWith("# after a moment")) return checkOnce(fileswarm, userHome);
+        AtomicReference<String> printed = new AtomicReference<>("");
+        await(command).atMost(Fileswarm.TIMEOUT).untilAsserted(() -> printed.set(checkOnce(fileswarm, userHome)));
+        return printed.get();
+    }
+
+    private String checkOnce(Fileswarm fileswarm, Path userHome) {
         Fileswarm.Result result = run(fileswarm, userHome.toString());
         String printed = result.out() + result.err();
 
@@ -43,6 +48,7 @@ record PageStep(String machine, String command, String output) {
                 .as("%s%n%s", command, printed)
                 .isEqualTo(command.endsWith("# exits with status 1") ? 1 : 0);
         linePatterns().forEach(line -> assertThat(printed).as(command).containsPattern(line));
+        return printed;
     }
 
     private Stream<String> linePatterns() {

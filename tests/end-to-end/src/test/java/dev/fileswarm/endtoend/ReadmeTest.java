@@ -34,6 +34,7 @@ class ReadmeTest {
             try {
                 shareWithTheCommandLine(url);
                 offerWithCurl(url);
+                moveBytesWithCurl(url);
                 rollOutAFolder(url);
             } finally {
                 run(inline("for name in"), url);
@@ -66,6 +67,12 @@ class ReadmeTest {
                         found -> assertThat(found).contains("pom.xml", "carla").doesNotContain("LICENSE"));
         assertThat(run("curl -fsSL " + find(README, "<(http\\S+swagger\\S+)>"), url))
                 .contains("swagger-ui");
+    }
+
+    private void moveBytesWithCurl(String url) throws IOException, InterruptedException {
+        run(block(README, "./fileswarm --home /tmp/swarm/anna gateway"), url);
+        assertThat(folder.resolve("swarm/downloads/pom.xml")).hasSameBinaryContentAs(README.resolveSibling("pom.xml"));
+        assertThat(folder.resolve("swarm/LICENSE")).hasSameBinaryContentAs(README.resolveSibling("LICENSE"));
     }
 
     private void rollOutAFolder(String url) throws IOException, InterruptedException {

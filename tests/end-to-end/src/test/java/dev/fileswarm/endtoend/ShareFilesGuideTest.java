@@ -16,8 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ShareFilesGuideTest {
     private static final Path PAGE = Fileswarm.CHECKOUT.resolve("docs/guides/share-files.md");
-    private static final List<String> ANNAS_FILES =
-            List.of("survey.csv", "appraisal.pdf", "notes/index.md", "notes/lab/centrifuge.md", "paper/draft.md");
+    private static final List<String> ANNAS_FILES = List.of(
+            "survey.csv",
+            "appraisal.pdf",
+            "notes/index.md",
+            "notes/lab/centrifuge.md",
+            "paper/draft.md",
+            "slides/talk.md");
 
     @Test
     void every_command_does_what_the_page_shows(Tracker tracker, @TempDir Path folder) throws IOException {
@@ -27,15 +32,16 @@ class ShareFilesGuideTest {
                 Files.createDirectories(file.getParent());
                 Files.writeString(file, name + "\n");
             }
-            network.peers("guide-anna", "guide-ben");
+            network.peers("guide-anna", "guide-ben", "guide-vault");
 
             for (PageStep step : PageStep.parse(Files.readString(PAGE), "guide-"))
                 step.check(network.home(step.machine()), network.folder(step.machine() + "-files"));
 
             Path downloads = folder.resolve("guide-ben-files/Downloads");
-            for (String name : List.of("survey.csv", "appraisal.pdf", "notes/index.md"))
+            for (String name : List.of("survey.csv", "appraisal.pdf", "notes/index.md", "slides/talk.md"))
                 assertThat(downloads.resolve(name)).hasContent(name);
             assertThat(downloads.resolve("centrifuge.md")).hasContent("notes/lab/centrifuge.md");
+            assertThat(folder.resolve("guide-anna-files/paper/draft.md")).hasContent("paper/draft.md");
             network.home("guide-ben").awaitInbox("only you can read this");
         }
     }
