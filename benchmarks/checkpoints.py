@@ -3,6 +3,9 @@
 
 All weights are trained in bf16 with AdamW, on one short piece of this project's license in each step. AdamW's first
 steps are unusually large, so the checkpoints are those of steps 10, 11 and 21. Needs torch, transformers, accelerate.
+
+With SmolLM2-135M-Instruct, a learning rate of 5e-5 and 32 tokens a step, one step changes 2.8 % of the values, and ten
+change 3.9 %: without fp32 master weights, small updates are rounded away.
 """
 
 import argparse
