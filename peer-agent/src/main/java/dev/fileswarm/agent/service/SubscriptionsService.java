@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The subscriptions of this machine (docs/reference/rollouts.md). Thread-safe. */
+/** The subscriptions of this machine (docs/reference/subscriptions.md). Thread-safe. */
 @NullMarked
 public interface SubscriptionsService {
     /**

@@ -1,5 +1,5 @@
 /**
- * Keeps folders at the versions that tags point to (docs/reference/rollouts.md). {@link dev.fileswarm.agent.fleet.subscription.Subscriptions}
+ * Keeps folders at the versions that tags point to (docs/reference/subscriptions.md). {@link dev.fileswarm.agent.fleet.subscription.Subscriptions}
  * changes their list, and {@code SubscriptionStatuses} describes them.
  * A {@code TrackerSync} reads and verifies what the tracker assigns, and a {@code Reporter} tells the tracker how
  * the workers stand. Each artifact has one worker, from {@code follow} or {@code archive}. A follower takes its decisions from

@@ -1,5 +1,5 @@
 /**
- * The commands of a subscriber: {@code subscribe}, {@code subscriptions} and {@code unsubscribe} (docs/reference/rollouts.md).
+ * The commands of a subscriber: {@code subscribe}, {@code subscriptions} and {@code unsubscribe} (docs/reference/subscriptions.md).
  *
  * <p>Must not know the commands of other topics.
  */
