@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The claims of the security model have tests, and those tests exist. */
 class SecurityPageTest {
     private static final Path ROOT = Path.of("..");
-    private static final Path PAGE = ROOT.resolve("docs/internals/security-tests.md");
+    private static final Path PAGE = ROOT.resolve("tests/security.md");
     private static final Pattern NAMED = Pattern.compile("`([A-Z]\\w*Test)\\.(\\w+)`");
     private static final Pattern CLAIMS = Pattern.compile("\\| Cannot \\|.*\n.*\n((?:\\|.*\n)+)");
     private static final Pattern METHOD =
