@@ -32,7 +32,8 @@ public final class OwnFiles {
 
     /** Reads the disk only if the path has one of their names. */
     public static boolean isOne(Path path) {
-        String name = String.valueOf(path.getFileName());
+        String text = path.toString(); // several times faster than getFileName, and a scan asks for every entry
+        String name = text.substring(text.lastIndexOf('/') + 1);
         return (isNameInHome(name) && isHome(path.resolveSibling("")))
                 || (OF_TRACKER.contains(name) && isTrackerFolder(path.resolveSibling("")));
     }

@@ -74,8 +74,10 @@ public final class WorkBudget {
             return nanos.getAsLong() - dueNanos >= 0;
         }
 
-        public void postpone(long delayNanos) {
+        /** Counts as a run whose cost has earned this pause. */
+        public void postpone(Kind kind, long delayNanos) {
             dueNanos += delayNanos;
+            formerCostNanos = Math.round(delayNanos * kind.share);
         }
 
         /** Serves a caller that asks at a fixed interval. */

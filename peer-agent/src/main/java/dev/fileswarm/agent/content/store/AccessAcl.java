@@ -30,7 +30,22 @@ final class AccessAcl {
     private static final int UNDEFINED_ID = -1;
     private static final int BYTES = 4 + 3 * 8;
 
+    private static final long MAX_ATTRIBUTE_BYTES = 64 << 10;
+    private static final String ATTRIBUTE = "system.posix_acl_access";
+
     private AccessAcl() {}
+
+    /** Returns no bytes if the path has no ACL. */
+    static byte[] read(Path path) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment acl = arena.allocate(MAX_ATTRIBUTE_BYTES);
+            long length = (long) GET.invokeExact(
+                    arena.allocateFrom(path.toString()), arena.allocateFrom(ATTRIBUTE), acl, acl.byteSize());
+            return acl.asSlice(0, Math.max(0, length)).toArray(JAVA_BYTE);
+        } catch (Throwable e) {
+            throw new IllegalStateException("getxattr(2) could not be called", e);
+        }
+    }
 
     /** Returns false if the file system has no ACLs, or if the path has one with further entries, which must stay. */
     static boolean set(Path path, int mode) {
@@ -43,7 +58,7 @@ final class AccessAcl {
         }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment file = arena.allocateFrom(path.toString());
-            MemorySegment name = arena.allocateFrom("system.posix_acl_access");
+            MemorySegment name = arena.allocateFrom(ATTRIBUTE);
             return (long) GET.invokeExact(file, name, MemorySegment.NULL, 0L) <= BYTES
                     && (int) SET.invokeExact(file, name, arena.allocateFrom(JAVA_BYTE, acl.array()), (long) BYTES, 0)
                             == 0;

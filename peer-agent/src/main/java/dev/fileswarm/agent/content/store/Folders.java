@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.store;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -38,6 +39,19 @@ public final class Folders {
             }
         }
         deleteOnceReleased(path);
+    }
+
+    /** The same after a program has run {@code chmod -R a-w}. */
+    public static void deleteEvenIfReadOnly(Path top) throws IOException {
+        try {
+            deleteRecursively(top);
+        } catch (AccessDeniedException e) {
+            try (Stream<Path> paths = Files.walk(top)) {
+                paths.filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
+                        .forEach(path -> path.toFile().setWritable(true));
+            }
+            deleteRecursively(top);
+        }
     }
 
     /** FUSE and NFS keep a deleted file under a hidden name until a moment after it was closed, so its folder is not yet empty. */

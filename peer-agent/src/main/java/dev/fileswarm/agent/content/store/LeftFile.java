@@ -31,7 +31,8 @@ public final class LeftFile {
 
     /** Whether a path is named like an unfinished download or its map. */
     public static boolean isUnfinished(Path path) {
-        return PartNames.PATTERN.matcher(String.valueOf(path.getFileName())).matches();
+        return path.toString().contains(".part")
+                && PartNames.PATTERN.matcher(String.valueOf(path.getFileName())).matches();
     }
 
     /** Whether there is an unfinished file. */

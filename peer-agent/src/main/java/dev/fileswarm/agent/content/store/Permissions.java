@@ -9,6 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
@@ -101,5 +103,11 @@ public final class Permissions {
         } catch (FileSystemException e) {
             // FAT and some network volumes have fixed modes, and only root may change an owner.
         }
+    }
+
+    /** The owner, group, mode and ACL of a path on Linux, as text that is only good for comparing. */
+    public static String describe(Path path) throws IOException {
+        return new TreeMap<>(Files.readAttributes(path, "unix:uid,gid,mode", LinkOption.NOFOLLOW_LINKS))
+                + HexFormat.of().formatHex(AccessAcl.read(path));
     }
 }

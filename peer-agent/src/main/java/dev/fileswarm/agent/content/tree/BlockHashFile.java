@@ -48,7 +48,7 @@ public final class BlockHashFile implements Closeable {
     /** Reads {@code count} hashes. Those that were never written are zeros. */
     public byte[] read(long firstBlock, int count) throws IOException {
         byte[] hashes = new byte[Math.multiplyExact(count, Digest.BYTES)];
-        file.read(firstBlock * Digest.BYTES, hashes);
+        file.readBuffered(firstBlock * Digest.BYTES, hashes);
         return hashes;
     }
 

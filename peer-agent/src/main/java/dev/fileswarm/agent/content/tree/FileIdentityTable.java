@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public final class FileIdentityTable implements Closeable {
     private static final int RECORD_BYTES = 4 * Long.BYTES;
-    private static final int PAGE_RECORDS = 128;
+    private static final int PAGE_RECORDS = 1024;
     private static final int NO_PAGE = -1;
 
     /** What a hole in the table reads as. */

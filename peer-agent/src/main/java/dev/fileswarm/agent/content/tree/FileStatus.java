@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * The result of one {@code stat} call.
  *
  * @param mode the type and permission bits
+ * @param links the number of hard links
  */
-public record FileStatus(Kind kind, int mode, long device, FileIdentity identity) {
+public record FileStatus(Kind kind, int mode, long device, int links, FileIdentity identity) {
     private static final int S_IFMT = 0xf000;
     private static final int S_IFDIR = 0x4000;
     private static final int S_IFREG = 0x8000;
     private static final int S_IFLNK = 0xa000;
     private static final int S_IXUSR = 0x40;
+    private static final int S_IWUGO = 0x92;
 
     /** The type of a file. */
     public enum Kind {
@@ -33,14 +35,14 @@ public record FileStatus(Kind kind, int mode, long device, FileIdentity identity
         return Stat.read(path, options);
     }
 
-    static FileStatus of(int mode, long device, FileIdentity identity) {
+    public static FileStatus of(int mode, long device, int links, FileIdentity identity) {
         Kind kind = switch (mode & S_IFMT) {
             case S_IFDIR -> Kind.FOLDER;
             case S_IFREG -> Kind.FILE;
             case S_IFLNK -> Kind.LINK;
             default -> Kind.SPECIAL;
         };
-        return new FileStatus(kind, mode, device, identity);
+        return new FileStatus(kind, mode, device, links, identity);
     }
 
     /** Follows no link at the end of the path. Returns null if the path is missing, and fails if it cannot be examined. */
@@ -64,6 +66,11 @@ public record FileStatus(Kind kind, int mode, long device, FileIdentity identity
     /** Whether the owner may execute it, the one permission that a tree records. */
     public boolean isExecutable() {
         return (mode & S_IXUSR) != 0;
+    }
+
+    /** Whether its mode lets any account write. */
+    public boolean isWritable() {
+        return (mode & S_IWUGO) != 0;
     }
 
     /** Whether both describe the same inode. */

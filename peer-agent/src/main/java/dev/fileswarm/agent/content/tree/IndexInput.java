@@ -54,7 +54,7 @@ final class IndexInput {
     private void fill() throws IOException {
         bufferOffset += limit;
         position = 0;
-        limit = file.read(bufferOffset, buffer);
+        limit = file.readBuffered(bufferOffset, buffer);
         if (limit == 0) throw new InvalidIndexException("it ends before its last entry is complete");
     }
 }

@@ -4,16 +4,23 @@ import dev.fileswarm.agent.content.tree.IndexReader.Position;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the validation of an index finds out for later passes. It is never changed afterwards.
  *
  * @param packEnds the entries after which no pack is open, by number, so that no path is hashed again
+ * @param largeFiles null if there are very many
  */
-record IndexOutline(Checkpoints checkpoints, BitSet packEnds) {
+record IndexOutline(
+        Checkpoints checkpoints, BitSet packEnds, @Nullable List<TreeEntry.File> largeFiles) {
+    static final int MAX_LARGE_FILES = 1_000;
+
     /** A push or an update opens the former and the next index several times each, and a push has a draft too. */
     private static final int MAX_RECENT = 3;
 
@@ -48,6 +55,7 @@ record IndexOutline(Checkpoints checkpoints, BitSet packEnds) {
         Checkpoints checkpoints = new Checkpoints();
         BitSet packEnds = new BitSet();
         IndexReader reader = new IndexReader(file, header, Position.START, TreeIndex.STREAM_BUFFER_BYTES, null);
+        List<TreeEntry.File> largeFiles = new ArrayList<>();
         long textBytes = 0;
         long fileBytes = 0;
         while (reader.next()) {
@@ -58,13 +66,16 @@ record IndexOutline(Checkpoints checkpoints, BitSet packEnds) {
                         "its paths have more than " + TreeLimits.MAX_TOTAL_PATH_BYTES + " bytes together");
             }
             checkpoints.offer(reader);
+            if (reader.sizeBytes() >= BodyLayout.LARGE_FILE_BYTES && largeFiles.size() <= MAX_LARGE_FILES)
+                largeFiles.add(reader.file());
             if (!reader.isPackOpen()) packEnds.set(reader.entriesRead() - 1);
         }
         if (reader.indexOffset() != file.sizeBytes()) throw new InvalidIndexException("bytes follow its last entry");
         requireEqual("number of files", header.fileCount(), reader.filesRead());
         requireEqual("total file size", header.totalFileBytes(), fileBytes);
         requireEqual("body size", header.body().sizeBytes(), reader.bodyEnd());
-        return new IndexOutline(checkpoints, packEnds);
+        return new IndexOutline(
+                checkpoints, packEnds, largeFiles.size() > MAX_LARGE_FILES ? null : List.copyOf(largeFiles));
     }
 
     private static void requireEqual(String field, long inHeader, long inEntries) throws InvalidIndexException {

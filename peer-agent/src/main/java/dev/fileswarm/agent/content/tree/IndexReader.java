@@ -147,6 +147,19 @@ final class IndexReader {
         return TreePaths.compare(path, pathLength, other);
     }
 
+    int comparePathTo(IndexReader other) {
+        if (Arrays.equals(path, 0, pathLength, other.path, 0, other.pathLength)) return 0;
+        return comparePathTo(Arrays.copyOf(other.path, other.pathLength));
+    }
+
+    /** Whether the current entries are {@linkplain EntryPair#isUnchanged equal} apart from their paths. */
+    boolean hasContentOf(IndexReader other) {
+        return kind == other.kind
+                && sizeBytes == other.sizeBytes
+                && (sizeBytes == 0 || Arrays.equals(root, other.root))
+                && (kind != EntryKind.LINK || Arrays.equals(target, other.target));
+    }
+
     int entriesRead() {
         return entriesRead;
     }

@@ -3,10 +3,10 @@ package dev.fileswarm.agent.content.tree;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +19,13 @@ import java.util.Arrays;
 public final class IndexWriter implements Closeable {
     private static final int BUFFER_BYTES = 64 * 1024;
 
+    /** A path, a target, and room for the numbers. */
+    private static final int MAX_ENTRY_BYTES = 3 * TreeLimits.MAX_PATH_BYTES;
+
     private final Path file;
     private final boolean isSingleFile;
     private final OutputStream out;
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     private final BodyLayout layout = new BodyLayout(0, /* isPackOpen= */ false);
     private byte[] lastPath = {};
     private int entryCount;
@@ -32,8 +36,8 @@ public final class IndexWriter implements Closeable {
     public IndexWriter(Path file, boolean isSingleFile) throws IOException {
         this.file = file;
         this.isSingleFile = isSingleFile;
-        this.out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
-        out.write(new byte[IndexHeader.BYTES]);
+        this.out = Files.newOutputStream(file);
+        buffer.position(IndexHeader.BYTES);
     }
 
     public void addFolder(String path) throws IOException {
@@ -44,7 +48,7 @@ public final class IndexWriter implements Closeable {
     public int addFile(String path, boolean isExecutable, long sizeBytes, Digest root) throws IOException {
         startEntry(isExecutable ? EntryKind.EXECUTABLE_FILE : EntryKind.FILE, path);
         writeVarint(sizeBytes);
-        if (sizeBytes > 0) out.write(root.toBytes());
+        if (sizeBytes > 0) root.writeTo(buffer);
         layout.place(lastPath, lastPath.length, sizeBytes);
         totalFileBytes += sizeBytes;
         return fileCount++;
@@ -54,7 +58,7 @@ public final class IndexWriter implements Closeable {
         startEntry(EntryKind.LINK, path);
         byte[] bytes = target.getBytes(StandardCharsets.UTF_8);
         writeVarint(bytes.length);
-        out.write(bytes);
+        buffer.put(bytes);
     }
 
     /** Adds an entry of another tree. */
@@ -78,6 +82,7 @@ public final class IndexWriter implements Closeable {
 
     /** Writes the header. Without this call the file is not an index. */
     public void finish(Digest bodyRoot) throws IOException {
+        flush();
         out.close();
         ContentId body = new ContentId(bodyRoot, ChunkLayout.standard(bodySizeBytes()));
         try (PositionalFile written = PositionalFile.open(file)) {
@@ -94,17 +99,23 @@ public final class IndexWriter implements Closeable {
         byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
         int mismatch = Arrays.mismatch(lastPath, bytes);
         int shared = mismatch < 0 ? bytes.length : mismatch;
-        out.write(kind.code());
+        if (buffer.remaining() < MAX_ENTRY_BYTES) flush();
+        buffer.put((byte) kind.code());
         writeVarint(shared);
         writeVarint(bytes.length - shared);
-        out.write(bytes, shared, bytes.length - shared);
+        buffer.put(bytes, shared, bytes.length - shared);
         lastPath = bytes;
         entryCount++;
     }
 
-    private void writeVarint(long value) throws IOException {
+    private void flush() throws IOException {
+        out.write(buffer.array(), 0, buffer.position());
+        buffer.clear();
+    }
+
+    private void writeVarint(long value) {
         long rest = value;
-        for (; rest >= 0x80; rest >>>= 7) out.write((int) (rest & 0x7f) | 0x80);
-        out.write((int) rest);
+        for (; rest >= 0x80; rest >>>= 7) buffer.put((byte) (rest | 0x80));
+        buffer.put((byte) rest);
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,10 +48,10 @@ final class NameCollisions {
     private Optional<NameCollision> confirm(String second) {
         String key = key(second);
         String parent = TreePaths.parent(second);
-        for (TreeEntry entry : index.entries()) {
-            String first = entry.path();
+        for (Iterator<TreeEntry> before = index.descendants(parent).iterator(); before.hasNext(); ) {
+            String first = before.next().path();
             if (first.equals(second)) break;
-            if (first.startsWith(parent) && key(first).equals(key)) {
+            if (key(first).equals(key)) {
                 boolean looksEqual = decomposed(first).equals(decomposed(second));
                 NameCollision.Kind kind = looksEqual ? NameCollision.Kind.NORMALIZATION : NameCollision.Kind.CASE;
                 return Optional.of(new NameCollision(first, second, kind));

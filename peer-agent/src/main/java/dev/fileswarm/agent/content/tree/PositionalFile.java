@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
 
@@ -12,8 +13,21 @@ import java.nio.file.Path;
  * thread would close a channel for all of them.
  */
 final class PositionalFile implements Closeable {
+    private static final int READ_AHEAD_BYTES = 32 * 1024;
+    private static final long UNKNOWN = -1;
+
     @GuardedBy("this")
     private final RandomAccessFile file;
+
+    /** The file's pointer, which saves a seek when one access follows another. */
+    @GuardedBy("this")
+    private long pointer;
+
+    @GuardedBy("this")
+    private ByteBuffer ahead = ByteBuffer.allocate(0);
+
+    @GuardedBy("this")
+    private long aheadPosition;
 
     private PositionalFile(RandomAccessFile file) {
         this.file = file;
@@ -32,19 +46,45 @@ final class PositionalFile implements Closeable {
 
     /** Fills the array as far as the file reaches, and returns the number of bytes read. */
     synchronized int read(long position, byte[] into) throws IOException {
-        file.seek(position);
+        seek(position);
         int done = 0;
         while (done < into.length) {
             int count = file.read(into, done, into.length - done);
             if (count < 0) break;
             done += count;
         }
+        pointer = position + done;
         return done;
     }
 
+    /** The same through a buffer, for many small reads in roughly ascending order. It may miss the writes of other instances. */
+    synchronized int readBuffered(long position, byte[] into) throws IOException {
+        if (position < aheadPosition || position + into.length > aheadPosition + ahead.limit()) {
+            boolean isNearby = position > 0 && Math.abs(position - pointer) < READ_AHEAD_BYTES;
+            if (!isNearby || into.length > READ_AHEAD_BYTES / 2) return read(position, into);
+            if (ahead.capacity() == 0) ahead = ByteBuffer.allocate(READ_AHEAD_BYTES);
+            aheadPosition = position;
+            ahead.limit(0); // in case the read fails
+            ahead.limit(read(position, ahead.array()));
+        }
+        int offset = (int) (position - aheadPosition);
+        int count = Math.min(into.length, ahead.limit() - offset);
+        ahead.get(offset, into, 0, count);
+        return count;
+    }
+
     synchronized void write(long position, byte[] bytes) throws IOException {
-        file.seek(position);
+        seek(position);
+        ahead.limit(0);
         file.write(bytes);
+        pointer = position + bytes.length;
+    }
+
+    @GuardedBy("this")
+    private void seek(long position) throws IOException {
+        boolean isThere = pointer == position;
+        pointer = UNKNOWN; // until the access has succeeded
+        if (!isThere) file.seek(position);
     }
 
     synchronized long sizeBytes() throws IOException {

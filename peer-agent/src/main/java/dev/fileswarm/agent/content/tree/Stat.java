@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class Stat {
     private static final @Nullable Getters GETTERS = findGetters();
 
-    private record Getters(MethodHandle mode, MethodHandle device, MethodHandle inode, MethodHandle changed) {}
+    private record Getters(
+            MethodHandle mode, MethodHandle device, MethodHandle links, MethodHandle inode, MethodHandle changed) {}
 
     private Stat() {}
 
@@ -42,6 +43,7 @@ final class Stat {
             return FileStatus.of(
                     (int) GETTERS.mode().invokeExact(stat),
                     (long) GETTERS.device().invokeExact(stat),
+                    (int) GETTERS.links().invokeExact(stat),
                     identity);
         } catch (Throwable e) {
             throw new IllegalStateException("cannot read the attributes of " + path, e);
@@ -49,14 +51,16 @@ final class Stat {
     }
 
     static FileStatus readByName(Path path, LinkOption... options) throws IOException {
-        Map<String, Object> stat = Files.readAttributes(path, "unix:mode,dev,ino,size,lastModifiedTime,ctime", options);
+        Map<String, Object> stat =
+                Files.readAttributes(path, "unix:mode,dev,nlink,ino,size,lastModifiedTime,ctime", options);
         Function<String, Object> named = name -> Objects.requireNonNull(stat.get(name));
         FileIdentity identity = new FileIdentity(
                 (long) named.apply("size"),
                 nanos((FileTime) named.apply("lastModifiedTime")),
                 nanos((FileTime) named.apply("ctime")),
                 (long) named.apply("ino"));
-        return FileStatus.of((int) named.apply("mode"), (long) named.apply("dev"), identity);
+        return FileStatus.of(
+                (int) named.apply("mode"), (long) named.apply("dev"), (int) named.apply("nlink"), identity);
     }
 
     private static long nanos(FileTime time) {
@@ -68,6 +72,7 @@ final class Stat {
             return new Getters(
                     getter("mode", int.class),
                     getter("dev", long.class),
+                    getter("nlink", int.class),
                     getter("ino", long.class),
                     getter("ctime", FileTime.class));
         } catch (ReflectiveOperationException e) {

@@ -177,12 +177,19 @@ public final class TreeIndex implements AutoCloseable {
 
     /** The files that are segments of their own, in index order. */
     public Iterable<TreeEntry.File> largeFiles() {
+        if (subtree == null && outline.largeFiles() != null) return outline.largeFiles();
         return filesOfSize(size -> size >= BodyLayout.LARGE_FILE_BYTES);
     }
 
     /** The first file of each segment, in index order. */
     public Iterable<TreeEntry.File> firstFilesOfSegments() {
         return select(IndexReader::startsSegment, this::fileOf);
+    }
+
+    /** The entries that differ from those of another tree, in index order. Neither index may be a view. */
+    public Iterable<EntryPair> changesSince(TreeIndex former) {
+        if (subtree != null || former.subtree != null) throw new IllegalStateException("views cannot be compared");
+        return () -> new IndexChanges(former.streamReader(), streamReader());
     }
 
     /** Null if it is outside this view. */

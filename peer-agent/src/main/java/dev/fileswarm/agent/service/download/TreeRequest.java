@@ -63,9 +63,13 @@ public record TreeRequest(
      *
      * @param base the absolute path of the downloaded version whose unchanged files are linked; null for none
      * @param policy absent in the stored downloads of earlier releases
+     * @param spare the absolute path at which folders of pruned versions are kept for reuse; null for none
      */
-    public record HardLinks(@Nullable String base, HardLinkPolicy policy) {
-        public static final HardLinks WITHOUT_BASE = new HardLinks(null, HardLinkPolicy.NONE);
+    public record HardLinks(
+            @Nullable String base,
+            HardLinkPolicy policy,
+            @Nullable String spare) {
+        public static final HardLinks WITHOUT_BASE = new HardLinks(null, HardLinkPolicy.NONE, null);
 
         public HardLinks {
             if (policy == null) policy = HardLinkPolicy.EXCEPT_ONNX;

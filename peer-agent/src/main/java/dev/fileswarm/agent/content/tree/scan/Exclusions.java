@@ -113,9 +113,8 @@ final class Exclusions {
         }
         if (!isFolder && ConflictNames.isOne(names.getLast())) return Optional.of(LeftOutReason.CONFLICT);
         if (!isFolder && isDeleted(names.getLast())) return Optional.of(LeftOutReason.DELETED);
-        if (!isFolder
-                && options.skipsEditorFiles()
-                && EDITOR_FILE.matcher(names.getLast()).matches()) return Optional.of(LeftOutReason.EDITOR_FILE);
+        if (!isFolder && options.skipsEditorFiles() && isEditorFile(names.getLast()))
+            return Optional.of(LeftOutReason.EDITOR_FILE);
         return names.contains(Bytecode.FOLDER) && Bytecode.isStaleElsewhere(location)
                 ? Optional.of(LeftOutReason.BYTECODE)
                 : Optional.empty();
@@ -134,6 +133,12 @@ final class Exclusions {
             if (current.reasonFor(location, names, isFolder).isPresent()) return true;
         }
         return false;
+    }
+
+    /** The first and last characters spare most names the pattern. */
+    private static boolean isEditorFile(String name) {
+        return (name.startsWith(".") || name.startsWith("~") || "~#_p".indexOf(name.charAt(name.length() - 1)) >= 0)
+                && EDITOR_FILE.matcher(name).matches();
     }
 
     private static boolean isDeleted(String name) {

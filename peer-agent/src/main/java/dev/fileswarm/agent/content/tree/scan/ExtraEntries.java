@@ -43,7 +43,7 @@ public final class ExtraEntries implements FolderWalk.Visitor {
             Consumer<String> listener)
             throws IOException, InterruptedException {
         Source source = Source.resolve(folder);
-        if (source.isFolder()) FolderWalk.walk(source, options, new ExtraEntries(tree, filter, depth, listener));
+        if (source.isFolder()) FolderWalk.walk(source, options, null, new ExtraEntries(tree, filter, depth, listener));
     }
 
     @Override

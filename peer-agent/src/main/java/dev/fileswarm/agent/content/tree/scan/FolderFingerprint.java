@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.tree.FileStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A checksum of the names and identities in a folder, which shows a change without reading any file. Not thread-safe. */
 public final class FolderFingerprint {
@@ -13,7 +14,7 @@ public final class FolderFingerprint {
     private long value;
 
     /** Walks what a scan would take. Of the ignored files, only the names count. */
-    public static long of(Path root, ScanOptions options, Set<String> ignored)
+    public static long of(Path root, ScanOptions options, Set<String> ignored, @Nullable FolderCache cache)
             throws IOException, InterruptedException {
         FolderFingerprint fingerprint = new FolderFingerprint();
         FolderWalk.Visitor visitor = new FolderWalk.Visitor() {
@@ -32,7 +33,7 @@ public final class FolderFingerprint {
             public void leftOut(String path, LeftOutReason reason) {}
         };
         Source source = Source.resolve(root);
-        if (source.isFolder()) FolderWalk.walk(source, options, visitor);
+        if (source.isFolder()) FolderWalk.walk(source, options, cache, visitor);
         else visitor.entry(source.name(), source.root(), source.status());
         return fingerprint.value;
     }

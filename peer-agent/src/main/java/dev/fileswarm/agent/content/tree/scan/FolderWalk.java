@@ -11,15 +11,20 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Visits the entries that a push takes from a folder, in index order. A folder is closed before its children are entered. */
 final class FolderWalk {
+    private static final StatusReader FROM_DISK = location -> FileStatus.of(location, LinkOption.NOFOLLOW_LINKS);
+
     private final ScanOptions options;
     private final Visitor visitor;
+    private final @Nullable FolderCache cache;
 
     /** The path of the current entry. */
     private final List<String> names = new ArrayList<>();
@@ -50,13 +55,20 @@ final class FolderWalk {
         }
     }
 
-    private FolderWalk(ScanOptions options, Visitor visitor) {
+    private interface StatusReader {
+        FileStatus read(Path location) throws IOException;
+    }
+
+    private FolderWalk(ScanOptions options, @Nullable FolderCache cache, Visitor visitor) {
+        this.cache = cache;
         this.options = options;
         this.visitor = visitor;
     }
 
-    static void walk(Source folder, ScanOptions options, Visitor visitor) throws IOException, InterruptedException {
-        new FolderWalk(options, visitor).enter(folder.root(), folder.status(), new Exclusions(options));
+    static void walk(Source folder, ScanOptions options, @Nullable FolderCache cache, Visitor visitor)
+            throws IOException, InterruptedException {
+        if (cache != null) cache.beginWalk(folder);
+        new FolderWalk(options, cache, visitor).enter(folder.root(), folder.status(), new Exclusions(options));
     }
 
     /** Whether the path's bytes survive decoding. The JDK replaces those that do not by U+FFFD. */
@@ -73,18 +85,46 @@ final class FolderWalk {
     private void enter(Path folder, FileStatus status, Exclusions outer) throws IOException, InterruptedException {
         if (ancestors.stream().anyMatch(status::isSameFile)) throw ScanException.linkLoop(folder);
         ancestors.add(status);
-        Exclusions exclusions = outer.inside(folder, names.size());
+        CachedFolder cached = cache == null ? null : cache.find(folder, status);
+        Exclusions exclusions = cached == null || cached.hasIgnoreFile() ? outer.inside(folder, names.size()) : outer;
         visitor.entered(names, folder, exclusions);
-        try (SortedNames children = new SortedNames(SortedNames.RUN_NAMES)) {
-            list(folder, exclusions, children);
-            for (String name = children.next(); name != null; name = children.next()) {
-                visit(folder.resolve(name), name, /* isNameValid= */ true, exclusions);
-            }
-        }
+        if (cached == null) listAndVisit(folder, status, exclusions);
+        else visitAll(folder, cached, exclusions);
         ancestors.removeLast();
     }
 
-    private void list(Path folder, Exclusions exclusions, SortedNames into) throws IOException, InterruptedException {
+    private void listAndVisit(Path folder, FileStatus status, Exclusions exclusions)
+            throws IOException, InterruptedException {
+        try (SortedNames children = new SortedNames(SortedNames.RUN_NAMES)) {
+            Instant start = Instant.now();
+            boolean areAllValid = list(folder, exclusions, children);
+            CachedFolder cached = cache != null && areAllValid ? cache.add(folder, status, start, children) : null;
+            if (cached != null) {
+                visitAll(folder, cached, exclusions);
+                return;
+            }
+            for (String name = children.next(); name != null; name = children.next())
+                visit(folder.resolve(name), name, /* isNameValid= */ true, FROM_DISK, exclusions);
+        }
+    }
+
+    private void visitAll(Path folder, CachedFolder cached, Exclusions exclusions)
+            throws IOException, InterruptedException {
+        for (int at = 0; at < cached.size(); at++) {
+            int number = at;
+            String name = cached.name(number);
+            visit(
+                    folder.resolve(name),
+                    name,
+                    /* isNameValid= */ true,
+                    location -> cached.status(number, location),
+                    exclusions);
+        }
+    }
+
+    /** Returns whether all names are valid. The others are visited at once. */
+    private boolean list(Path folder, Exclusions exclusions, SortedNames into)
+            throws IOException, InterruptedException {
         int count = 0;
         try (DirectoryStream<Path> children = open(folder)) {
             for (Path child : children) {
@@ -95,20 +135,21 @@ final class FolderWalk {
                 if (isValidText(name)) {
                     into.add(name.toString());
                 } else {
-                    visit(child, name.toString(), /* isNameValid= */ false, exclusions);
+                    visit(child, name.toString(), /* isNameValid= */ false, FROM_DISK, exclusions);
                 }
             }
         } catch (DirectoryIteratorException e) {
             throw ScanException.readFailed(folder, Objects.requireNonNull(e.getCause()));
         }
+        return count == into.size();
     }
 
-    private void visit(Path location, String name, boolean isNameValid, Exclusions exclusions)
+    private void visit(Path location, String name, boolean isNameValid, StatusReader reader, Exclusions exclusions)
             throws IOException, InterruptedException {
         if (Thread.interrupted()) throw new InterruptedException("listing " + location);
         names.add(name);
         String path = String.join("/", names);
-        Optional<FileStatus> status = statusUnlessLeftOut(path, location, exclusions);
+        Optional<FileStatus> status = statusUnlessLeftOut(path, location, reader, exclusions);
         if (status.isPresent() && !isNameValid) {
             visitor.invalidName(path, location);
         } else if (status.isPresent()) {
@@ -119,15 +160,15 @@ final class FolderWalk {
         names.removeLast();
     }
 
-    private Optional<FileStatus> statusUnlessLeftOut(String path, Path location, Exclusions exclusions)
-            throws ScanException {
+    private Optional<FileStatus> statusUnlessLeftOut(
+            String path, Path location, StatusReader reader, Exclusions exclusions) throws ScanException {
         Path resolved;
         FileStatus status;
         try {
-            status = status(location);
+            status = status(location, reader);
             boolean isFollowed = status.kind() == FileStatus.Kind.LINK && options.links() == LinkPolicy.FOLLOW;
             resolved = isFollowed ? follow(location) : location;
-            if (isFollowed) status = status(resolved);
+            if (isFollowed) status = status(resolved, FROM_DISK);
         } catch (ScanException e) {
             // An excluded entry may be a broken link, or a temporary file that has just been deleted.
             visitor.leftOut(path, exclusions.reasonFor(location, names, true).orElseThrow(() -> e));
@@ -149,9 +190,9 @@ final class FolderWalk {
         return Optional.empty();
     }
 
-    private static FileStatus status(Path location) throws ScanException {
+    private static FileStatus status(Path location, StatusReader reader) throws ScanException {
         try {
-            return FileStatus.of(location, LinkOption.NOFOLLOW_LINKS);
+            return reader.read(location);
         } catch (IOException e) {
             throw ScanException.readFailed(location, e);
         }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.IndexWriter;
+import dev.fileswarm.agent.content.tree.TimestampGuard;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeLimits;
@@ -42,6 +43,7 @@ final class Listing implements FolderWalk.Visitor {
     private final IncompleteFiles incomplete = new IncompleteFiles();
     private final MissingShards shards = new MissingShards();
     private final LateChanges lateChanges;
+    private final SecondLook secondLook;
     private final BitSet keyless = new BitSet();
     /** The folders that lead to the current entry, outermost first. */
     private final List<FileStatus> parents = new ArrayList<>();
@@ -63,6 +65,7 @@ final class Listing implements FolderWalk.Visitor {
         this.identities = identities;
         this.secrets = secrets;
         this.lateChanges = new LateChanges(source, options);
+        this.secondLook = new SecondLook(source, options);
     }
 
     /** Lists the source into a draft, and records the identity of every file. */
@@ -79,7 +82,7 @@ final class Listing implements FolderWalk.Visitor {
             Listing listing = new Listing(source, options, draft, identities, secrets);
             if (source.isFolder()) {
                 listing.parents.add(source.status());
-                FolderWalk.walk(source, options, listing);
+                FolderWalk.walk(source, options, options.screen().cache(), listing);
             } else {
                 listing.parents.add(FileStatus.of(source.root().resolveSibling(".")));
                 listing.entry(source.name(), source.root(), source.status());
@@ -91,6 +94,10 @@ final class Listing implements FolderWalk.Visitor {
 
     LateChanges lateChanges() {
         return lateChanges;
+    }
+
+    SecondLook secondLook() {
+        return secondLook;
     }
 
     TimestampGuard timestamps() {
@@ -157,6 +164,7 @@ final class Listing implements FolderWalk.Visitor {
             case LINK -> addLink(path, location);
             case SPECIAL -> throw new IllegalArgumentException("a tree cannot hold " + location);
         }
+        secondLook.noteListed(status);
         int depth = 1;
         for (int at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1)) depth++;
         parents.subList(depth, parents.size()).clear();
@@ -212,7 +220,8 @@ final class Listing implements FolderWalk.Visitor {
     private void addLink(String path, Path location) throws IOException {
         Path target;
         try {
-            target = Files.readSymbolicLink(location);
+            FolderCache cache = options.screen().cache();
+            target = cache == null ? Files.readSymbolicLink(location) : cache.targetOf(location);
         } catch (IOException e) {
             throw ScanException.readFailed(location, e);
         }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.content.tree.scan;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which of the listed files a scan takes as they are. It is called in index order, on one thread. */
 public interface ScanScreen {
@@ -27,4 +28,9 @@ public interface ScanScreen {
 
     /** The last entry is a likely secret, or else fewer users may read it than its folder. */
     default void flagged(String path, boolean isCredential) {}
+
+    /** What earlier walks have read; null to examine every entry. */
+    default @Nullable FolderCache cache() {
+        return null;
+    }
 }

@@ -31,6 +31,7 @@ final class SortedNames implements Closeable {
     private final List<String> buffered = new ArrayList<>();
     private final List<DataInputStream> spilled = new ArrayList<>();
     private final PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::name, TreePaths::compare));
+    private int size;
     private boolean isMerging;
 
     /** Sorted names, ending with {@link #END_OF_RUN}. */
@@ -45,8 +46,13 @@ final class SortedNames implements Closeable {
     }
 
     void add(String name) throws IOException {
+        size++;
         buffered.add(name);
         if (buffered.size() == runNames) spill();
+    }
+
+    int size() {
+        return size;
     }
 
     /** The next name in order, or null after the last. */

@@ -1,7 +1,9 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.hash.Holes;
+import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -25,6 +27,9 @@ final class SourceFiles {
     private final FileIdentityTable identities;
     private final BitSet mapped;
 
+    @GuardedBy("this")
+    private final BitSet read = new BitSet();
+
     SourceFiles(Source source, FileIdentityTable identities, BitSet mapped) {
         this.source = source;
         this.identities = identities;
@@ -45,7 +50,14 @@ final class SourceFiles {
         requireListed(file, currentIdentity(file));
     }
 
-    FileIdentity currentIdentity(TreeEntry.File file) throws ScanException {
+    void requireUnchanged(Iterable<TreeEntry.File> files) throws IOException, InterruptedException {
+        ParallelMap.run(files, this::currentIdentity, (file, identity) -> {
+            if (Thread.interrupted()) throw new InterruptedException("checking " + source.root());
+            requireListed(file, identity);
+        });
+    }
+
+    private FileIdentity currentIdentity(TreeEntry.File file) throws ScanException {
         Path location = source.locate(file.path());
         try {
             return FileIdentity.of(location);
@@ -54,7 +66,7 @@ final class SourceFiles {
         }
     }
 
-    void requireListed(TreeEntry.File file, FileIdentity identity) throws IOException {
+    private void requireListed(TreeEntry.File file, FileIdentity identity) throws IOException {
         if (!listedIdentity(file).equals(Optional.of(identity)))
             throw ScanException.changed(source.locate(file.path()));
     }
@@ -67,11 +79,22 @@ final class SourceFiles {
         });
     }
 
+    /** The numbers of the files whose contents have been looked at. */
+    synchronized BitSet readFiles() {
+        return (BitSet) read.clone();
+    }
+
+    private synchronized void noteRead(TreeEntry.File file) {
+        read.set(file.number());
+    }
+
     Holes holesOf(TreeEntry.File file) {
+        noteRead(file);
         return Holes.of(source.locate(file.path()), file.sizeBytes());
     }
 
     OpenFile open(TreeEntry.File file) throws ScanException {
+        noteRead(file);
         Path location = source.locate(file.path());
         try {
             return new OpenFile(file, location, FileChannel.open(location));

@@ -2,9 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.HashProgress;
-import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
-import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.IndexWriter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -20,14 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.BitSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a tree of a folder or of one file, in three passes that keep their state on disk: {@link Listing} writes a draft of the
- * index, {@link BodyHashing} reads the files, and the last pass writes the index while checking that no file has changed.
+ * index, {@link BodyHashing} reads the files, and the last pass writes the index. The scan fails if a file has changed meanwhile.
  */
 public final class TreeScanner {
     private final Source source;
@@ -160,34 +157,28 @@ public final class TreeScanner {
                 ContentId cutList = cuts == null ? null : cuts.finish(draft).orElse(null);
                 Manifest manifest = blockHashes.computeManifest(draft.body().layout(), progress.as("indexing"));
 
-                writeIndex(draft, files, fileRoots, manifest.content().root());
-                return new ScanResult(
-                        TreeId.of(into.index()),
-                        manifest,
-                        cutList,
-                        bytesRead,
-                        summary.withLateChanges(listing.lateChanges().find(draft)));
+                writeIndex(draft, fileRoots, manifest.content().root());
+                if (previous == null || snapshot != null || listing.secondLook().isNeeded(draft, bytesRead)) {
+                    files.requireUnchanged(draft.files());
+                    summary = summary.withLateChanges(listing.lateChanges().find(draft));
+                } else {
+                    files.requireUnchanged(draft.files(files.readFiles()::get));
+                }
+                return new ScanResult(TreeId.of(into.index()), manifest, cutList, bytesRead, summary);
             }
         }
     }
 
-    private void writeIndex(TreeIndex draft, SourceFiles files, BlockHashFile fileRoots, Digest bodyRoot)
+    private void writeIndex(TreeIndex draft, BlockHashFile fileRoots, Digest bodyRoot)
             throws IOException, InterruptedException {
         try (IndexWriter index = new IndexWriter(into.index(), draft.isSingleFile())) {
             BlockHashFile.Cursor roots = fileRoots.cursor();
-            ParallelMap.Mapper<TreeEntry, Optional<FileIdentity>> identityOf = entry ->
-                    entry instanceof TreeEntry.File file ? Optional.of(files.currentIdentity(file)) : Optional.empty();
-            ParallelMap.run(draft.entries(), identityOf, (entry, identity) -> {
+            for (TreeEntry entry : draft.entries()) {
                 if (Thread.interrupted()) throw new InterruptedException("writing " + into.index());
-                switch (entry) {
-                    case TreeEntry.Folder folder -> index.addFolder(folder.path());
-                    case TreeEntry.Link link -> index.addLink(link.path(), link.target());
-                    case TreeEntry.File file -> {
-                        files.requireListed(file, identity.orElseThrow());
-                        index.addFile(file.path(), file.isExecutable(), file.sizeBytes(), roots.next());
-                    }
-                }
-            });
+                if (entry instanceof TreeEntry.File file)
+                    index.addFile(file.path(), file.isExecutable(), file.sizeBytes(), roots.next());
+                else index.add(entry);
+            }
             index.finish(bodyRoot);
         }
     }

@@ -22,6 +22,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +69,16 @@ public record BaseFiles(
             return EntryPair.of(part.among(entries()), part.entriesOf(next));
         return List.of(new EntryPair(
                 index.entries().iterator().next(), next.entries().iterator().next()));
+    }
+
+    /** The pairs of the base and a whole version that differ. */
+    public Stream<EntryPair> changesIn(TreeIndex next) {
+        boolean areWhole = selection.selectsAll()
+                && !index.isSingleFile()
+                && index.rootPath().isEmpty()
+                && next.rootPath().isEmpty();
+        Iterable<EntryPair> pairs = areWhole ? next.changesSince(index) : pairWith(next, PathFilter.ALL);
+        return StreamSupport.stream(pairs.spliterator(), false).filter(pair -> !pair.isUnchanged());
     }
 
     /** The identity under which a file is known to have the entry's content. */

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import java.io.IOException;
@@ -60,10 +61,11 @@ final class KeptData {
         requireUnchanged(path, file);
     }
 
-    FileIdentity requireUnchanged(Path path, TreeEntry.File file) throws IOException {
-        FileIdentity identity = FileIdentity.of(path, LinkOption.NOFOLLOW_LINKS);
-        if (!isUnchanged.test(file, identity)) throw changed(path);
-        return identity;
+    FileStatus requireUnchanged(Path path, TreeEntry.File file) throws IOException {
+        FileStatus status = FileStatus.of(path, LinkOption.NOFOLLOW_LINKS);
+        if (status.identity().sizeBytes() != file.sizeBytes() || !isUnchanged.test(file, status.identity()))
+            throw changed(path);
+        return status;
     }
 
     /**

@@ -47,6 +47,11 @@ public final class KeptFiles {
         if (recorded != null) formerOffsets[file.number()] = recorded.bodyOffset();
     }
 
+    void remove(TreeEntry.File file) {
+        numbers.clear(file.number());
+        formerOffsets[file.number()] = UNRECORDED;
+    }
+
     BitSet numbers() {
         return (BitSet) numbers.clone();
     }

@@ -17,8 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The files that a new copy of a tree shares with the copy of another version, as hard links. */
 public final class LinkPlan {
@@ -26,11 +26,14 @@ public final class LinkPlan {
     private final KeptFiles kept;
     private final Volume volume;
 
-    /** By file number: the mtime with which a kept file was found unchanged. */
+    /** By file number: the mtime that a kept file must have. */
     private final long[] modifiedNanos;
+
+    private final int[] formerNumbers;
 
     private LinkPlan(Path base, KeptFiles kept, int fileCount) {
         this.modifiedNanos = new long[fileCount];
+        this.formerNumbers = new int[fileCount];
         this.base = base;
         this.kept = kept;
         this.volume = new Volume(base.resolveSibling("."));
@@ -41,31 +44,49 @@ public final class LinkPlan {
      * copies those that the policy forbids, like other local data.
      *
      * @param base the root of the other copy, which is of the same kind: a folder or a single file
+     * @param reuse spares examining the files of untouched folders now; the staged tree examines all files at its end
      */
     public static LinkPlan make(
-            TreeIndex index, PathFilter selected, Path base, BaseFiles former, HardLinkPolicy policy)
+            TreeIndex index,
+            PathFilter selected,
+            Path base,
+            BaseFiles former,
+            HardLinkPolicy policy,
+            @Nullable FolderReuse reuse)
             throws IOException {
         Predicate<String> isForbidden = policy.forbiddenIn(index).or(policy.forbiddenIn(former.index()));
         LinkPlan plan = new LinkPlan(base, new KeptFiles(index, base, former), index.fileCount());
-        ParallelMap.<EntryPair, Optional<FileStatus>, IOException>run(
-                EntryPair.of(former.index().entries(), selected.entriesOf(index)),
-                pair -> pair.isUnchanged() && !isForbidden.test(pair.any().path())
-                        ? FileStatus.find(BodyRange.locate(index, base, pair.any()))
-                        : Optional.empty(),
-                (pair, status) -> {
-                    if (status.isPresent()) plan.keepIfRecorded(pair, status.get(), former);
+        FolderDigests digests = new FolderDigests();
+        for (EntryPair pair : EntryPair.of(former.index().entries(), selected.entriesOf(index))) {
+            FileIdentity identity = null;
+            if (pair.former() instanceof TreeEntry.File before
+                    && pair.next() instanceof TreeEntry.File after
+                    && pair.isUnchanged()
+                    && !isForbidden.test(after.path())) {
+                identity = former.identities().get(before.number()).orElse(null);
+                if (identity != null) plan.keep(before, after, identity);
+            }
+            if (reuse != null && pair.next() != null) digests.add(pair.any(), identity);
+        }
+        Subtrees unchanged = reuse == null ? Subtrees.NONE : reuse.findUnchanged(base, digests);
+        ParallelMap.run(
+                unchanged.excludedFrom(index.files(plan.kept.numbers()::get)),
+                file -> FileStatus.find(BodyRange.locate(index, base, file)),
+                (file, status) -> {
+                    if (status.isEmpty() || !plan.isRecorded(file, status.get(), former)) plan.kept.remove(file);
                 });
         return plan;
     }
 
-    private void keepIfRecorded(EntryPair pair, FileStatus status, BaseFiles former) throws IOException {
-        if (pair.former() instanceof TreeEntry.File before
-                && pair.next() instanceof TreeEntry.File after
-                && (status.isExecutable() == before.isExecutable() || volume.hasFixedModes())
-                && former.identities().matches(before.number(), status.identity())) {
-            kept.add(after, before);
-            modifiedNanos[after.number()] = status.identity().modifiedNanos();
-        }
+    private void keep(TreeEntry.File before, TreeEntry.File after, FileIdentity identity) {
+        kept.add(after, before);
+        formerNumbers[after.number()] = before.number();
+        modifiedNanos[after.number()] = identity.modifiedNanos();
+    }
+
+    private boolean isRecorded(TreeEntry.File file, FileStatus status, BaseFiles former) throws IOException {
+        return (status.isExecutable() == file.isExecutable() || volume.hasFixedModes())
+                && former.identities().matches(formerNumbers[file.number()], status.identity());
     }
 
     public KeptFiles kept() {
@@ -77,11 +98,11 @@ public final class LinkPlan {
     }
 
     /** Links the kept files into a staged tree whose folders exist. The result notices a change since the plan was made. */
-    KeptData apply(TreeIndex index, StagingFolder staging) throws IOException {
+    KeptData apply(TreeIndex index, StagingFolder staging, Subtrees present) throws IOException {
         Path content = staging.content();
-        long[] stagedNanos = new long[modifiedNanos.length];
+        long[] stagedNanos = modifiedNanos.clone();
         ParallelMap.run(
-                index.files(kept.numbers()::get),
+                present.excludedFrom(index.files(kept.numbers()::get)),
                 file -> {
                     Path staged = BodyRange.locate(index, content, file);
                     if (staging.isResumed()) Files.deleteIfExists(staged);

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.store.BulkWriter;
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.store.Writeback;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -131,12 +132,19 @@ final class StagedBody {
         return true;
     }
 
-    /** Records the identities of the linked files, and fails if one has changed since it was linked. */
+    /** Records the identities of the linked files, and makes them read-only. Fails if one has changed since the base recorded it. */
     void recordLinkedFiles(FileIdentityTable identities) throws IOException {
+        Volume volume = new Volume(content.resolveSibling("."));
         ParallelMap.run(
                 index.files(kept::get),
-                file -> keptData.requireUnchanged(BodyRange.locate(index, content, file), file),
-                (file, identity) -> identities.put(file.number(), identity));
+                file -> keptData.requireUnchanged(locate(file, /* isStaged= */ true), file),
+                (file, status) -> {
+                    if (status.isExecutable() != file.isExecutable() && !volume.hasFixedModes())
+                        throw KeptData.changed(locate(file, /* isStaged= */ true));
+                    if (status.isWritable())
+                        locate(file, /* isStaged= */ true).toFile().setReadOnly();
+                    identities.put(file.number(), status.identity());
+                });
     }
 
     /** Runs the move of the staged files, after which they are read from the target. */

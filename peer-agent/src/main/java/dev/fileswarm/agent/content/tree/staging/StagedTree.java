@@ -57,6 +57,10 @@ public final class StagedTree implements PartData {
     private final TreeIndex index;
     private final BlockHashFile blockHashes;
     private final StagedBody body;
+    private final @Nullable FolderReuse reuse;
+
+    /** The parts that came whole from a spare. */
+    private final Subtrees reused;
 
     // Set by complete() for finish().
     private volatile @Nullable UpdatePlan plan;
@@ -72,7 +76,9 @@ public final class StagedTree implements PartData {
             TreeSelection selection,
             UntouchedFiles untouched,
             KeptData keptData,
-            TreeIndex index)
+            TreeIndex index,
+            @Nullable FolderReuse reuse,
+            Subtrees reused)
             throws IOException {
         this.staging = staging;
         this.stagingStatus = FileStatus.of(staging.path(), LinkOption.NOFOLLOW_LINKS);
@@ -82,6 +88,8 @@ public final class StagedTree implements PartData {
         this.needed = untouched.needed(selection.filter(index));
         this.written = untouched.written(selection.filter(index));
         this.index = index;
+        this.reuse = reuse;
+        this.reused = reused;
         this.body = new StagedBody(staging, target, index, selection.filter(index), untouched, keptData);
         this.blockHashes = BlockHashFile.open(staging.metadata().blockHashes());
     }
@@ -91,6 +99,7 @@ public final class StagedTree implements PartData {
      *
      * @param planned null to go on with what the staging folder has recorded
      * @param links null unless the planned files are to be linked from another version
+     * @param reuse null unless the tree has a spare, and the staging folder is new
      * @param heartbeat called before and during the work on what an earlier run left; may throw to cancel
      */
     public static StagedTree open(
@@ -100,6 +109,7 @@ public final class StagedTree implements PartData {
             TreeSelection selection,
             @Nullable UntouchedFiles planned,
             @Nullable LinkPlan links,
+            @Nullable FolderReuse reuse,
             Runnable heartbeat)
             throws IOException {
         StagingFolder staging = StagingFolder.open(path);
@@ -110,11 +120,13 @@ public final class StagedTree implements PartData {
             UntouchedFiles untouched = planned == null ? UntouchedFiles.load(staging.untouched()) : planned;
             PathFilter written = untouched.written(selection.filter(index));
             Preflight.check(index, written, staging);
-            staging.prepare(index, selection, written, heartbeat);
-            KeptData linked = links == null ? null : links.apply(index, staging);
+            staging.select(index, selection);
+            Subtrees reused = reuse == null ? Subtrees.NONE : reuse.moveInto(staging.content());
+            staging.prepare(index, reused.excludedFrom(written.entriesOf(index)), heartbeat);
+            KeptData linked = links == null ? null : links.apply(index, staging, reused);
             untouched.save(staging.untouched());
             KeptData keptData = linked == null ? KeptData.of(index, untouched, staging) : linked;
-            StagedTree tree = new StagedTree(staging, target, selection, untouched, keptData, index);
+            StagedTree tree = new StagedTree(staging, target, selection, untouched, keptData, index, reuse, reused);
             if (links != null) tree.startSync(); // the links reach the disk while the changed files arrive
             return tree;
         } catch (IOException | RuntimeException e) {
@@ -235,10 +247,14 @@ public final class StagedTree implements PartData {
         }
         if (mask != null && !index.isSingleFile()) mask.applyToFolder(staging.content());
         try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
-            ParallelMap.run(written.entriesOf(index), entry -> completeEntry(entry, mask), (entry, identity) -> {
-                if (entry instanceof TreeEntry.File file) identities.put(file.number(), identity.orElseThrow());
-            });
+            ParallelMap.run(
+                    reused.excludedFrom(written.entriesOf(index)),
+                    entry -> completeEntry(entry, mask),
+                    (entry, identity) -> {
+                        if (entry instanceof TreeEntry.File file) identities.put(file.number(), identity.orElseThrow());
+                    });
             if (untouched.base() != null) body.recordLinkedFiles(identities);
+            if (reuse != null) reuse.stamp(staging.content(), target, needed.entriesOf(index), identities);
         }
     }
 

@@ -106,14 +106,8 @@ record StagingFolder(Path path, boolean isResumed) {
         return scratch;
     }
 
-    /**
-     * Makes {@link #content} fit the selection, and creates its folders. If an earlier run has left files of the same tree,
-     * those that are still selected are kept, and every selected file gets its final size so that it can be verified.
-     *
-     * @param written the selected files that the target does not keep
-     * @param heartbeat called now and then while files of an earlier run are looked at; may throw to cancel
-     */
-    void prepare(TreeIndex index, TreeSelection selection, PathFilter written, Runnable heartbeat) throws IOException {
+    /** Creates {@link #content}. If an earlier run has left files of the same tree, those that are still selected are kept. */
+    void select(TreeIndex index, TreeSelection selection) throws IOException {
         Path selectionFile = selection();
         String wanted = describe(selection);
         String found = Files.exists(selectionFile)
@@ -125,8 +119,17 @@ record StagingFolder(Path path, boolean isResumed) {
             PrivateFiles.writeUnsynced(selectionFile, wanted);
         }
         if (!index.isSingleFile()) createFolder(content());
+    }
+
+    /**
+     * Creates the folders among the entries that are to be written. After an earlier run, every file among them gets its final size, so
+     * that it can be verified.
+     *
+     * @param heartbeat called now and then while files of an earlier run are looked at; may throw to cancel
+     */
+    void prepare(TreeIndex index, Iterable<TreeEntry> written, Runnable heartbeat) throws IOException {
         int count = 0;
-        for (TreeEntry entry : written.entriesOf(index)) {
+        for (TreeEntry entry : written) {
             if (isResumed && ++count % HEARTBEAT_ENTRIES == 0) heartbeat.run();
             Path staged = BodyRange.locate(index, content(), entry);
             if (entry instanceof TreeEntry.Folder) createFolder(staged);

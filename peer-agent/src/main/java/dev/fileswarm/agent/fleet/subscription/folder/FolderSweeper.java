@@ -12,15 +12,12 @@ import dev.fileswarm.agent.service.subscription.FolderSettings;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Reports the {@link AbandonedFolders}, and deletes them if the settings say so. Not thread-safe. */
 public final class FolderSweeper {
@@ -99,8 +96,7 @@ public final class FolderSweeper {
         for (FolderRecord.Version version : folder.state().versions()) {
             VersionStore.discardPartialData(trees, folder, version);
             trees.seeder().forget(folder.rootOf(version));
-            makeFoldersWritable(folder.folderOf(version.number()));
-            Folders.deleteRecursively(folder.folderOf(version.number()));
+            Folders.deleteEvenIfReadOnly(folder.folderOf(version.number()));
         }
         folder.deleteState();
         if (!isNeeded(folder.path())) folder.deleteIfVacant();
@@ -113,14 +109,5 @@ public final class FolderSweeper {
                 return true;
         }
         return false;
-    }
-
-    /** A hook may have run {@code chmod -R a-w}. */
-    private static void makeFoldersWritable(Path top) throws IOException {
-        if (!Files.exists(top)) return;
-        try (Stream<Path> paths = Files.walk(top)) {
-            paths.filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
-                    .forEach(path -> path.toFile().setWritable(true));
-        }
     }
 }

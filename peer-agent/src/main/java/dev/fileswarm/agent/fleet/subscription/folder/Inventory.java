@@ -62,6 +62,13 @@ public final class Inventory {
         this.contents = contents;
     }
 
+    /** Attached consumers may use a version where the agent cannot see them, and an archive seldom prunes. */
+    boolean keepsSpare() {
+        return !subscription.attachable()
+                && !subscription.archive()
+                && !subscription.storage().noHardLinks();
+    }
+
     /** Brings both sides up to date for all complete versions. */
     void reconcile(SubscribedFolder folder) throws InterruptedException {
         List<Version> complete = completeIn(folder);
@@ -82,7 +89,7 @@ public final class Inventory {
             save(folder, version, /* isDurable= */ true);
         }
         try {
-            VersionMetadata.deleteOrphans(folder);
+            VersionMetadata.deleteOrphans(folder, keepsSpare());
         } catch (IOException e) {
             log.info("cannot delete old metadata in {}: {}", folder.path(), e.toString());
         }

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Adds versions to a subscribed folder, and keeps them whole. Not thread-safe. */
 public final class KeptVersions {
@@ -216,8 +217,9 @@ public final class KeptVersions {
                 }
             }
         }
+        boolean isNew = !Files.exists(folder.rootOf(version), LinkOption.NOFOLLOW_LINKS);
         activity.countReceived(store.download(wanted, version, downloader).wireBytes());
-        seal(version);
+        seal(version, isNew ? store.baseFor(version).orElse(null) : null);
         return Changes.NONE;
     }
 
@@ -264,6 +266,11 @@ public final class KeptVersions {
 
     /** Makes the files of a version read-only, and tightens its modes as those of {@code current} have been. */
     private void seal(Version version) throws IOException, InterruptedException {
+        seal(version, null);
+    }
+
+    /** @param base the version from which a download has just linked and checked the unchanged files */
+    private void seal(Version version, @Nullable Version base) throws IOException, InterruptedException {
         Version former = SubscribedFolder.linkedVersion(folder.path())
                 .flatMap(folder.state()::find)
                 .filter(linked -> linked.number() != version.number() && Files.exists(folder.rootOf(linked)))
@@ -273,9 +280,10 @@ public final class KeptVersions {
             Path formerTop = folder.current().toRealPath();
             Modes.tighten(top, FileStatus.of(top, LinkOption.NOFOLLOW_LINKS), formerTop, FileStatus.of(formerTop));
         }
-        try (VersionFiles files = store.filesOf(version)) {
+        try (VersionFiles files = store.filesOf(version);
+                VersionFiles linked = base != null && base.equals(former) ? store.filesOf(base) : null) {
             Path formerRoot = former == null ? null : folder.rootOf(former).toRealPath();
-            wasSealedWhole = files != null && files.seal(formerRoot).isEmpty();
+            wasSealedWhole = files != null && files.seal(formerRoot, linked).isEmpty();
         }
         lastSealed = version.number();
     }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.fleet.subscription.folder;
 
 import dev.fileswarm.agent.base.libc.FolderLock;
+import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.hook.Processes;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord.Condition;
@@ -36,11 +37,17 @@ public final class Retention {
     }
 
     /** Deletes the unfinished downloads of all but the wanted versions. */
-    public void discardUnfinished(Set<Long> wanted) throws IOException, InterruptedException {
+    void discardUnfinished(Set<Long> wanted) throws IOException, InterruptedException {
         for (Version version : unfinished(wanted)) remove(version);
     }
 
-    /** The same, but the data of the newest ones stays as a source for the next download. */
+    /** Deletes what only a later version could use, once the subscription has ended. */
+    public void discardPreparations() throws IOException, InterruptedException {
+        discardUnfinished(Set.of());
+        Folders.deleteEvenIfReadOnly(folder.spare().path());
+    }
+
+    /** Like {@link #discardUnfinished}, but the data of the newest ones stays as a source for the next download. */
     void stopUnfinished(Set<Long> wanted) throws IOException, InterruptedException {
         int kept = 0;
         for (Version version : unfinished(wanted).reversed()) {

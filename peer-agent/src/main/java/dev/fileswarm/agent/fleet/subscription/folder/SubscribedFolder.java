@@ -8,6 +8,7 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.store.Volume;
+import dev.fileswarm.agent.content.tree.staging.Spare;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.fleet.subscription.state.FolderView;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * versions/vN/
  * .fileswarm/state.json    the {@link FolderRecord}
  * .fileswarm/metadata/vN/  the {@link VersionMetadata}
+ * .fileswarm/metadata/spare/  folders of a pruned version, for the next one
  * .fileswarm/hook.log      the output of the last hook
  * .fileswarm/consumers     the attached consumers with hooks
  * .fileswarm/edited/       edited files that were in the way of a switch
@@ -257,6 +259,10 @@ public final class SubscribedFolder implements AutoCloseable {
 
     public Path edited() {
         return path.resolve(OWN_FOLDER).resolve("edited");
+    }
+
+    Spare spare() {
+        return VersionMetadata.spareIn(path);
     }
 
     Path restoring() {

@@ -3,6 +3,9 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.Bytecode;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.FileIdentity;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -21,10 +24,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the files of a downloaded version with its index, and works on the unchanged ones. Follows no symbolic link. */
@@ -122,12 +127,13 @@ final class VersionFiles implements AutoCloseable {
     }
 
     Changes changes() throws IOException, InterruptedException {
-        return changes((_, _) -> {});
+        return changes(entries(), (_, _) -> {});
     }
 
-    private Changes changes(FolderComparer.Visitor ofIntact) throws IOException, InterruptedException {
+    private Changes changes(Iterable<TreeEntry> entries, FolderComparer.Visitor ofIntact)
+            throws IOException, InterruptedException {
         Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
-        comparer().walk(entries(), (entry, found) -> {
+        comparer().walk(entries, (entry, found) -> {
             if (isIntact(entry, found)) ofIntact.visit(entry, found);
             else if (!found.isBelowReplacedFolder() && !(found.isFile() && Bytecode.isCache(entry)))
                 (found.exists() ? changes.edited() : changes.missing()).add(entry);
@@ -140,9 +146,10 @@ final class VersionFiles implements AutoCloseable {
      * the {@link #changes}.
      *
      * @param former the real path of the root of that copy; null for none
+     * @param linked that copy, if a download has just made this one from it; what they share is not examined again
      */
-    Changes seal(@Nullable Path former) throws IOException, InterruptedException {
-        return changes((entry, found) -> {
+    Changes seal(@Nullable Path former, @Nullable VersionFiles linked) throws IOException, InterruptedException {
+        return changes(linked == null ? entries() : entriesBeyond(linked), (entry, found) -> {
             if (entry instanceof TreeEntry.Link) return;
             Modes.seal(found.path(), found.status());
             if (former == null) return;
@@ -151,6 +158,23 @@ final class VersionFiles implements AutoCloseable {
             if (status != null && !status.isSameFile(found.status()))
                 Modes.tighten(found.path(), found.status(), other, status);
         });
+    }
+
+    /** The folders, and the files that are other inodes than in the base. */
+    private Iterable<TreeEntry> entriesBeyond(VersionFiles base) throws IOException {
+        if (record == null || base.record == null) return entries();
+        FileIdentityTable identities = record.files().identities();
+        BitSet shared = new BitSet();
+        for (EntryPair pair : EntryPair.of(base.index.files(), index.files())) {
+            if (pair.former() instanceof TreeEntry.File before && pair.next() instanceof TreeEntry.File after) {
+                Optional<FileIdentity> identity = identities.get(after.number());
+                shared.set(after.number(), identity.isPresent() && base.record.isRecorded(before, identity.get()));
+            }
+        }
+        return () -> StreamSupport.stream(
+                        selected.without(shared).entriesOf(index).spliterator(), false)
+                .filter(entry -> !(entry instanceof TreeEntry.Link))
+                .iterator();
     }
 
     /** Deletes the unchanged entries and Python's caches. Files that were added or edited stay, with the folders above them. */

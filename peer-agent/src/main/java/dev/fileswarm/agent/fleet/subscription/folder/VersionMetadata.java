@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.content.tree.staging.Spare;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.artifact.Proofs;
@@ -56,19 +57,26 @@ public record VersionMetadata(Path path) {
         }
     }
 
+    /** Earlier releases take the spare for the metadata of a version that is gone, and delete it. */
+    static Spare spareIn(Path folder) {
+        return new Spare(parentIn(folder).resolve("spare"));
+    }
+
     private static Path parentIn(Path folder) {
         return folder.resolve(SubscribedFolder.OWN_FOLDER, "metadata");
     }
 
     /** Deletes the metadata of versions that are gone, as after an earlier release has pruned them. */
-    static void deleteOrphans(SubscribedFolder folder) throws IOException {
+    static void deleteOrphans(SubscribedFolder folder, boolean keepsSpare) throws IOException {
         if (!Files.isDirectory(parentIn(folder.path()), LinkOption.NOFOLLOW_LINKS)) return;
         Set<Path> needed = folder.state().versions().stream()
                 .map(version -> of(folder.path(), version.number()).path())
                 .collect(Collectors.toSet());
         try (DirectoryStream<Path> children = Files.newDirectoryStream(parentIn(folder.path()))) {
             for (Path child : children) {
-                if (!needed.contains(child)) Folders.deleteRecursively(child);
+                if (!needed.contains(child)
+                        && !(keepsSpare && child.equals(spareIn(folder.path()).path())))
+                    Folders.deleteEvenIfReadOnly(child);
             }
         }
     }

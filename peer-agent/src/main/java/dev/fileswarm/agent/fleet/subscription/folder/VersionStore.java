@@ -135,10 +135,18 @@ public final class VersionStore {
     void deleteFiles(Version version) throws IOException, InterruptedException {
         VersionFiles recorded = filesOf(version);
         try (VersionFiles files = recorded != null ? recorded : inventory.inheritedFilesOf(folder, version)) {
+            if (files != null && version.condition() == Condition.COMPLETE) refillSpare(version);
+            folder.spare().forget(folder.folderOf(version.number()));
             if (files == null) return;
             files.delete();
         }
         VersionMetadata.of(folder.path(), version.number()).delete();
+    }
+
+    private void refillSpare(Version pruned) throws IOException {
+        Optional<Long> live = SubscribedFolder.linkedVersion(folder.path());
+        if (live.isPresent() && inventory.keepsSpare())
+            folder.spare().refill(folder.folderOf(pruned.number()), folder.folderOf(live.get()));
     }
 
     /** Returns null if the version is missing, or the agent has no record of it. */
@@ -171,27 +179,40 @@ public final class VersionStore {
     FetchReport download(ArtifactVersion wanted, Version version, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         inventory.adoptBeforeDownload(folder);
-        Optional<Version> base = folder.state().versions().stream()
-                .filter(other -> other.condition() == Condition.COMPLETE && other.number() != version.number())
-                .filter(other -> Files.exists(folder.rootOf(other)))
-                .findFirst();
+        Optional<Version> base = baseFor(version);
         if (base.isEmpty()) return download(wanted, version, base, downloader);
+        if (folder.spare().knows(folder.rootOf(base.get()))) {
+            try {
+                return download(wanted, version, base, downloader);
+            } catch (KeptFileDamagedException e) {
+                log.info("{} is staged again, after examining every file: {}", wanted.reference(), e.getMessage());
+            }
+        }
         try {
             return download(wanted, version, base, downloader);
         } catch (KeptFileDamagedException e) {
-
-            // A linked file may be damaged under its recorded size and mtime. Copies are verified, and fetched if they
-            // are wrong.
+            // A linked file may be damaged under its recorded size and mtime. Copies are verified.
             log.warn("{} is staged without hard links: {}", wanted.reference(), e.getMessage());
             return download(wanted, version, Optional.empty(), downloader);
         }
     }
 
+    /** The version whose files a download links. */
+    Optional<Version> baseFor(Version version) {
+        return folder.state().versions().stream()
+                .filter(other -> other.condition() == Condition.COMPLETE && other.number() != version.number())
+                .filter(other -> Files.exists(folder.rootOf(other)))
+                .findFirst();
+    }
+
     private FetchReport download(ArtifactVersion wanted, Version version, Optional<Version> base, Downloader downloader)
             throws AgentException, IOException, InterruptedException {
         String basePath = base.map(other -> folder.rootOf(other).toString()).orElse(null);
-        TreeRequest tree =
-                tree(wanted, version.paths()).withHardLinks(new TreeRequest.HardLinks(basePath, hardLinkPolicy()));
+        TreeRequest tree = tree(wanted, version.paths())
+                .withHardLinks(new TreeRequest.HardLinks(
+                        basePath,
+                        hardLinkPolicy(),
+                        inventory.keepsSpare() ? folder.spare().path().toString() : null));
         FetchRequest request = request(wanted, tree, folder.rootOf(version), downloader.options());
         try (VersionFiles recorded = base.isEmpty() ? null : filesOf(base.get())) {
             if (basePath != null && recorded == null) request = request.withReuse(List.of(basePath));

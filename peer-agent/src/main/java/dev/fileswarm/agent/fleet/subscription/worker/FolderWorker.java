@@ -152,11 +152,11 @@ public abstract class FolderWorker {
             log.warn("the subscription to {} does not stop", reference);
     }
 
-    /** Deletes unfinished downloads. Call this after the follower has stopped. */
+    /** Deletes unfinished downloads and the spare. Call this after the follower has stopped. */
     public void discardUnfinished() throws InterruptedException {
         if (!SubscribedFolder.isSubscribed(path)) return;
         try (SubscribedFolder folder = open()) {
-            versionsIn(folder).retention().discardUnfinished(Set.of());
+            versionsIn(folder).retention().discardPreparations();
         } catch (AgentException | IOException | CancellationException e) {
             log.warn("cannot delete the unfinished downloads in {}: {}", path, e.getMessage());
         }

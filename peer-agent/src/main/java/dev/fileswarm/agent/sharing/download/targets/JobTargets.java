@@ -43,7 +43,7 @@ public record JobTargets(
      */
     public void servePartialData(FetchRequest request, AgentListener verification) {
         PartOpener opener = request instanceof FetchRequest.Tree tree
-                ? new StagingOpener(tree, indexes, /* untouched= */ null, /* links= */ null)
+                ? new StagingOpener(tree, indexes, /* untouched= */ null, /* links= */ null, /* reuse= */ null)
                 : PartOpener.ofFile(request);
         unfinished.serveAgain(request, opener, verification);
     }

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.content.tree.staging.FolderReuse;
 import dev.fileswarm.agent.content.tree.staging.LinkPlan;
 import dev.fileswarm.agent.content.tree.staging.StagedTree;
 import dev.fileswarm.agent.content.tree.staging.TreeSelection;
@@ -18,13 +19,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param untouched null to continue with the files that the staging folder has recorded
  * @param links null unless files are to be linked from another version
+ * @param reuse null unless the target has a spare
  */
 @NullMarked
 record StagingOpener(
         FetchRequest.Tree request,
         TreeIndexes indexes,
         @Nullable UntouchedFiles untouched,
-        @Nullable LinkPlan links) implements PartOpener {
+        @Nullable LinkPlan links,
+        @Nullable FolderReuse reuse)
+        implements PartOpener {
     @Override
     public PartFile open(HashProgress checking) throws StoreException {
         TreeSelection selection = selection();
@@ -41,6 +45,7 @@ record StagingOpener(
                         selection,
                         untouched,
                         links,
+                        reuse,
                         heartbeat));
     }
 

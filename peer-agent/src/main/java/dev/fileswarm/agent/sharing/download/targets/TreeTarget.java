@@ -259,7 +259,7 @@ final class TreeTarget implements JobTarget {
             throws AgentException, IOException, InterruptedException {
         ChunkSet needed = update.untouched().neededChunks(download.filter(), arrival.index());
         FileProgress files = new FileProgress(arrival.index(), arrival.present());
-        PartOpener opener = new StagingOpener(request, indexes, update.untouched(), update.links());
+        PartOpener opener = new StagingOpener(request, indexes, update.untouched(), update.links(), update.reuse());
         targets.makeRoom(request, update.untouched().written(download.filter()).bytesOf(arrival.index()));
         PartFile part = unfinished.open(request, opener, job.isAwaited(), job.cancellable(listener));
         List<Library.Registration> served = new ArrayList<>();

@@ -2,12 +2,15 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
+import dev.fileswarm.agent.content.tree.staging.FolderReuse;
 import dev.fileswarm.agent.content.tree.staging.KeptFiles;
 import dev.fileswarm.agent.content.tree.staging.LinkPlan;
+import dev.fileswarm.agent.content.tree.staging.Spare;
 import dev.fileswarm.agent.content.tree.staging.UntouchedFiles;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -52,6 +55,7 @@ final class TreeUpdate implements AutoCloseable {
     /** Null unless a new target shares files with the copy of another version. */
     private @Nullable LinkPlan links;
 
+    private @Nullable FolderReuse reuse;
     private @Nullable LeasedCopy linkBase;
     private boolean isUpToDate;
 
@@ -117,12 +121,20 @@ final class TreeUpdate implements AutoCloseable {
 
     private void planLinks() throws IOException {
         TreeRequest.HardLinks wanted = download.tree().hardLinks();
-        if (wanted == null || wanted.base() == null) return;
+        if (wanted == null) return;
+        // What an earlier run has staged is not known well enough, and that run may have failed on an edited file.
+        if (wanted.spare() != null
+                && index.entryCount() >= Spare.MIN_ENTRIES
+                && !request.left().exists()
+                && new Volume(request.folderPath()).isLocal())
+            reuse = new FolderReuse(
+                    new Spare(Path.of(wanted.spare())), request.destination().umask());
+        if (wanted.base() == null) return;
         Path base = Path.of(wanted.base());
         if (!Files.exists(base)) return;
         linkBase = leaseSubscribed(base).orElse(null);
         if (linkBase != null && hasSameKind(linkBase))
-            links = LinkPlan.make(index, download.filter(), base, linkBase.files(), wanted.policy());
+            links = LinkPlan.make(index, download.filter(), base, linkBase.files(), wanted.policy(), reuse);
     }
 
     private Optional<LeasedCopy> leaseSubscribed(Path root) throws IOException {
@@ -161,6 +173,11 @@ final class TreeUpdate implements AutoCloseable {
     @Nullable
     LinkPlan links() {
         return links;
+    }
+
+    @Nullable
+    FolderReuse reuse() {
+        return reuse;
     }
 
     UntouchedFiles untouched() {

@@ -69,8 +69,8 @@ record HistoryFolder(Path path) {
             if (former.isSingleFile() != next.isSingleFile()) return Optional.empty();
             int limit = Math.clamp(former.entryCount() / 4, MIN_UNDO_LIMIT, MAX_UNDO_LIMIT);
             Map<String, String> undo = new HashMap<>();
-            for (EntryPair pair : EntryPair.of(former.entries(), next.entries())) {
-                if (!pair.isUnchanged()) undo.put(pair.any().path(), EntryText.of(pair.former()));
+            for (EntryPair pair : next.changesSince(former)) {
+                undo.put(pair.any().path(), EntryText.of(pair.former()));
                 if (undo.size() > limit) return Optional.empty();
             }
             return Optional.of(undo);

@@ -32,6 +32,7 @@ final class CopyCache {
 
     private final Path folder;
     private final CacheBudget budget;
+    private final UploadPriority uploads = new UploadPriority(System::nanoTime);
 
     /** Held while the user's files are read. That may block for long, so {@link #close} does not wait for it. */
     private final Object filling = new Object();
@@ -75,6 +76,10 @@ final class CopyCache {
     /** Ends the filling for good, because the files belong to a later version now. */
     synchronized void retire() {
         isRetired = true;
+    }
+
+    UploadPriority uploads() {
+        return uploads;
     }
 
     boolean isRetired() {
@@ -148,6 +153,7 @@ final class CopyCache {
     }
 
     private void store(OpenCopy copy, Piece piece, ByteBuffer blocks, EarlierBytes earlier) throws IOException {
+        uploads.awaitTurn();
         if (isClosed || isRetired || !copy.readForCache(blocks, piece.offset(), earlier)) return;
 
         synchronized (this) {

@@ -39,7 +39,7 @@ record RetiredCopies(List<SharedTree> newestFirst, SharedTree current) {
     }
 
     void retire() {
-        newestFirst.forEach(SharedTree::retire);
+        newestFirst.forEach(tree -> tree.retire(current));
     }
 
     /** Counts each piece once. Together, the earlier versions may use as much as one folder. */

@@ -3,10 +3,12 @@ package dev.fileswarm.agent.sharing.tree.share;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeId;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
@@ -23,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +77,9 @@ final class SharedTree implements ContentSource {
 
     private volatile boolean wasRead;
     private volatile boolean isCheckWanted;
+
+    /** The current copy of the folder, if this one is retired. */
+    private volatile @Nullable SharedTree successor;
 
     /** Whether a changed file has been noticed, even one that the cache makes up for. */
     private volatile boolean isEdited;
@@ -196,6 +202,7 @@ final class SharedTree implements ContentSource {
     @Override
     public void read(BlockRun run, ByteBuffer into) throws IOException {
         wasRead = true;
+        cache.uploads().note();
         try (CopyHandle.Lease lease = handle.lease()) {
             if (edges.contains(run.chunk())) {
                 if (folder.edges(body).read(lease.copy(), run, into)) return;
@@ -305,6 +312,7 @@ final class SharedTree implements ContentSource {
     /** A push or a download has just checked every file. Call this before the tree is served. */
     void postponeFirstCheck() {
         checks.postpone(
+                WorkBudget.Kind.COPIES,
                 FIRST_PAUSE_NANOS_PER_INDEX_BYTE * metadata.getFirst().content().sizeBytes());
     }
 
@@ -321,7 +329,8 @@ final class SharedTree implements ContentSource {
     }
 
     /** From now on the files are checked only once after each call, so that a watched folder at rest costs no more than any other. */
-    void retire() {
+    void retire(SharedTree current) {
+        successor = current;
         cache.retire();
         isCheckWanted = true;
     }
@@ -380,7 +389,7 @@ final class SharedTree implements ContentSource {
         try (CopyHandle.Lease lease = handle.lease()) {
             PathFilter filter = PathFilter.of(copy.include(), copy.exclude())
                     .within(lease.copy().index());
-            for (TreeEntry.File file : lease.copy().index().files()) {
+            for (TreeEntry.File file : filesToCheck(lease.copy().index())) {
                 if (Thread.interrupted()) throw new InterruptedException("checking " + root);
                 if (file.sizeBytes() == 0
                         || !filter.selects(file)
@@ -393,6 +402,21 @@ final class SharedTree implements ContentSource {
         }
         isEdited = hasEdits;
         hold(intact, firstChanged);
+    }
+
+    /** A retired copy leaves the files that the current one also has to the checks of that one. */
+    private Iterable<TreeEntry.File> filesToCheck(TreeIndex index) {
+        SharedTree current = successor;
+        if (current == null || current.hasChanged()) return index.files();
+        try (CopyHandle.Lease lease = current.open()) {
+            BitSet changed = new BitSet();
+            for (EntryPair change : lease.copy().index().changesSince(index)) {
+                if (change.former() instanceof TreeEntry.File file) changed.set(file.number());
+            }
+            return index.files(changed::get);
+        } catch (IOException e) {
+            return index.files(); // it has just been withdrawn
+        }
     }
 
     private void hold(ChunkSet chunks, @Nullable String changedPath) {

@@ -153,6 +153,7 @@ public final class SharedTrees implements AutoCloseable {
         if (fileCount <= MAX_FILES_OF_AWAITED_FILL || cacheBudget.isZero()) return fillCache(added, edited);
 
         boolean isTopUp = !added.cache().isEmpty();
+        if (!isTopUp) added.cache().uploads().begin();
         Thread filling = Thread.ofPlatform().name("fill cache").daemon().start(() -> fillCache(added, edited));
         try {
             if (isTopUp) filling.join(TOP_UP_WAIT);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.watch;
 
+import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.scan.LinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
@@ -25,6 +26,7 @@ final class ChangeEvents implements AutoCloseable {
     private @Nullable FolderEvents events;
     private WatchRecord.@Nullable Settings followed;
     private @Nullable FileStatus root;
+    private boolean isLocal;
     private volatile @Nullable String failure;
     private volatile boolean isStale;
 
@@ -49,6 +51,7 @@ final class ChangeEvents implements AutoCloseable {
         isStale = false;
         failure = null;
         if (now == null || now.kind() != FileStatus.Kind.FOLDER) return true;
+        isLocal = new Volume(folder).isLocal();
         ScanOptions options = settings.scanOptions();
         events = FolderEvents.start(
                 folder,
@@ -72,6 +75,11 @@ final class ChangeEvents implements AutoCloseable {
                 && failure == null
                 && followed != null
                 && followed.options().links() != LinkPolicy.FOLLOW;
+    }
+
+    /** Whether a push may take the paths without events as unchanged. Another machine can change those of a network folder. */
+    boolean areReliable() {
+        return areComplete() && isLocal && !isStale;
     }
 
     /** Why the operating system cannot watch the folder. Thread-safe. */

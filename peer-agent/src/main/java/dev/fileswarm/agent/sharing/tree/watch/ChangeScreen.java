@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.store.MountTable;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.FolderCache;
 import dev.fileswarm.agent.content.tree.scan.FolderFingerprint;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
@@ -40,6 +41,7 @@ final class ChangeScreen implements ScanScreen {
     private final Readiness readiness;
     private final StandIns standIns;
     private final Set<String> accepted;
+    private final @Nullable FolderCache cache;
     private final MountTable mountTable = MountTable.read();
 
     final FolderFingerprint fingerprint = new FolderFingerprint();
@@ -59,7 +61,13 @@ final class ChangeScreen implements ScanScreen {
     private boolean isPublished;
     private boolean isStalled;
 
-    ChangeScreen(Path root, @Nullable BaseFiles base, Readiness readiness, StandIns standIns, Set<String> accepted) {
+    ChangeScreen(
+            Path root,
+            @Nullable BaseFiles base,
+            Readiness readiness,
+            StandIns standIns,
+            Set<String> accepted,
+            @Nullable FolderCache cache) {
         this.root = root;
         this.base = base;
         this.baseFiles = base == null
@@ -69,7 +77,13 @@ final class ChangeScreen implements ScanScreen {
         this.readiness = readiness;
         this.standIns = standIns;
         this.accepted = accepted;
+        this.cache = cache;
         this.mounts = new ArrayList<>(mountTable.above(root));
+    }
+
+    @Override
+    public @Nullable FolderCache cache() {
+        return cache;
     }
 
     @Override

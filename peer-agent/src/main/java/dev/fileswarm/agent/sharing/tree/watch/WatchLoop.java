@@ -90,7 +90,9 @@ final class WatchLoop {
 
     /** An unfinished file is probed instead, so that a log does not keep the folder from resting. */
     private void touched(Path path) {
-        if (!folder.isUnfinished(path) || Files.notExists(path)) changed();
+        if (folder.isUnfinished(path) && !Files.notExists(path)) return;
+        folder.cache().touch(path);
+        changed();
     }
 
     private synchronized void changed() {
@@ -151,7 +153,7 @@ final class WatchLoop {
         }
         List<String> mounts = record().last().mounts();
         boolean wasHeld = status().state() == WatchStatus.State.HELD;
-        WatchMachine.Outcome outcome = folder.push(isOverdue);
+        WatchMachine.Outcome outcome = folder.push(isOverdue, events.areReliable());
         // A disk that was mounted meanwhile has no watches.
         if (outcome == WatchMachine.Outcome.PUSHED
                 && (wasHeld || !mounts.equals(record().last().mounts()))) events.renew();
@@ -167,7 +169,7 @@ final class WatchLoop {
 
     private void walk() throws InterruptedException {
         walks.begin();
-        if (folder.walk()) {
+        if (folder.walk(events.areReliable())) {
             if (status().state() == WatchStatus.State.CURRENT && events.areComplete()) events.renew(); // one was missed
             changed();
         }
@@ -182,6 +184,7 @@ final class WatchLoop {
         try {
             if (!events.follow(record().settings())) return;
             isWalked = false;
+            folder.cache().clear();
             request(WatchMachine.Step.WALK);
         } catch (AgentException | IOException e) {
             log.warn("cannot watch {}: {}", record().settings().path(), e.toString());

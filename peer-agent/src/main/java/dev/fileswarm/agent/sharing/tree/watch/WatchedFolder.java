@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.scan.FolderCache;
 import dev.fileswarm.agent.content.tree.scan.FolderFingerprint;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
@@ -37,6 +38,7 @@ final class WatchedFolder {
     private final WatchTiming timing;
     private final Set<Path> restless = new HashSet<>();
 
+    private final FolderCache cache = new FolderCache();
     private volatile WatchRecord record;
     private volatile @Nullable AgentException hold;
 
@@ -63,6 +65,10 @@ final class WatchedFolder {
 
     WatchRecord record() {
         return record;
+    }
+
+    FolderCache cache() {
+        return cache;
     }
 
     boolean isUnfinished(Path file) {
@@ -116,14 +122,17 @@ final class WatchedFolder {
                 polling);
     }
 
-    WatchMachine.Outcome push(boolean isOverdue) throws InterruptedException {
+    /** @param trustsEvents whether every change is reported to the {@link #cache} */
+    WatchMachine.Outcome push(boolean isOverdue, boolean trustsEvents) throws InterruptedException {
         WatchRecord.Settings settings = record.settings();
         Readiness readiness = new Readiness(
                 timing,
                 unfinished.keySet(),
                 isOverdue ? restless : Set.of(),
                 isOverdue ? Readiness.Urgency.OVERDUE : Readiness.Urgency.PATIENT);
-        WatchedPush push = new WatchedPush(parts, settings, record, readiness, timing.quiet());
+        touchUnfinished();
+        WatchedPush push =
+                new WatchedPush(parts, settings, record, readiness, timing.quiet(), trustsEvents ? cache : null);
 
         try {
             WatchGuard guard = new WatchGuard(parts, record);
@@ -148,6 +157,8 @@ final class WatchedFolder {
 
     private WatchMachine.Outcome failed(WatchedPush push, AgentException failure) {
         Optional<Path> changed = push.restlessFile(failure);
+        if (changed.filter(cache::isTouched).isEmpty()) cache.clear(); // the cause may be a change without an event
+
         if (changed.isPresent()) {
             restless.add(changed.get());
             if (restless.size() > MAX_RESTLESS) hold = failure;
@@ -176,7 +187,15 @@ final class WatchedFolder {
         }
     }
 
+    /** The events of unfinished files are ignored. */
+    private void touchUnfinished() {
+        unfinished
+                .keySet()
+                .forEach(path -> cache.touch(record.settings().folder().resolve(path)));
+    }
+
     private void remember(ChangeScreen listing) {
+        touchUnfinished();
         unfinished = listing.unfinished;
         fingerprint = listing.fingerprint.value();
         restless.clear();
@@ -201,17 +220,22 @@ final class WatchedFolder {
                 log.debug("{} is gone: {}", file, e.toString());
             }
         }
+        touchUnfinished();
         // In this order, so that the status is never "current" in between.
         if (still.size() < unfinished.size()) onChange.run();
         unfinished = still;
     }
 
-    /** Returns whether the folder has changed since the last push or walk. */
-    boolean walk() throws InterruptedException {
+    /** Examines every entry, and returns whether the folder has changed since the last push or walk. */
+    boolean walk(boolean trustsEvents) throws InterruptedException {
+        cache.clear();
         long former = fingerprint;
         try {
             fingerprint = FolderFingerprint.of(
-                    record.settings().folder(), record.settings().scanOptions(), unfinished.keySet());
+                    record.settings().folder(),
+                    record.settings().scanOptions(),
+                    unfinished.keySet(),
+                    trustsEvents ? cache : null);
         } catch (AgentException | IOException e) {
             fingerprint = 0; // the push explains the failure
         }

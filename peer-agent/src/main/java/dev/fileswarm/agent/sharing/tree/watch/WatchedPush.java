@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.content.tree.scan.FolderCache;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
@@ -42,6 +43,7 @@ final class WatchedPush implements PushSupervisor {
     private final @Nullable WatchRecord former;
     private final Readiness readiness;
     private final Duration quiet;
+    private final @Nullable FolderCache cache;
 
     private @Nullable ChangeScreen screen;
     private boolean isListed;
@@ -53,12 +55,14 @@ final class WatchedPush implements PushSupervisor {
             WatchRecord.Settings settings,
             @Nullable WatchRecord former,
             Readiness readiness,
-            Duration quiet) {
+            Duration quiet,
+            @Nullable FolderCache cache) {
         this.parts = parts;
         this.settings = settings;
         this.former = former;
         this.readiness = readiness;
         this.quiet = quiet;
+        this.cache = cache;
     }
 
     PushReport run(PushRequest request, AgentListener listener)
@@ -129,8 +133,9 @@ final class WatchedPush implements PushSupervisor {
                 && !checkout.version()
                         .map(KnownVersion::tree)
                         .equals(Optional.of(former.last().tree()));
+        if (wasUpdated && cache != null) cache.clear(); // the events of the update may still be on their way
         screen = new ChangeScreen(
-                settings.folder(), checkout == null ? null : checkout.base(), readiness, standIns, accepted());
+                settings.folder(), checkout == null ? null : checkout.base(), readiness, standIns, accepted(), cache);
         return options.withoutEditorFiles().withScreen(screen);
     }
 

@@ -155,7 +155,8 @@ public final class Watches implements AutoCloseable {
                 settings,
                 former == null ? null : former.record(),
                 new Readiness(timing, Set.of(), restless, urgency),
-                timing.quiet());
+                timing.quiet(),
+                null);
     }
 
     private PushReport pushPaused(PushRequest request, WatchRecord.Settings settings, AgentListener listener)

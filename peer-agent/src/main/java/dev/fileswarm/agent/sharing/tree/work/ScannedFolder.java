@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.sharing.tree.work;
 
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -93,10 +92,9 @@ public final class ScannedFolder implements Closeable {
 
     /** The same for another tree. */
     Stream<EntryPair> changesIn(TreeIndex tree) {
-        Iterable<EntryPair> pairs = checkout == null || !checkout.rootPath().isEmpty()
-                ? EntryPair.of(List.of(), tree.entries())
-                : checkout.base().pairWith(tree, PathFilter.ALL);
-        return StreamSupport.stream(pairs.spliterator(), false).filter(pair -> !pair.isUnchanged());
+        if (checkout != null && checkout.rootPath().isEmpty())
+            return checkout.base().changesIn(tree);
+        return StreamSupport.stream(EntryPair.of(List.of(), tree.entries()).spliterator(), false);
     }
 
     /** Whether the base has no entry of this type at the path. */

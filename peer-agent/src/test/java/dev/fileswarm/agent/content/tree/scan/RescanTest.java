@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.Segment;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.content.tree.TimestampGuard;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;

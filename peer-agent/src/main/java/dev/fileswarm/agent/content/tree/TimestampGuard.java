@@ -1,6 +1,5 @@
-package dev.fileswarm.agent.content.tree.scan;
+package dev.fileswarm.agent.content.tree;
 
-import dev.fileswarm.agent.content.tree.FileIdentity;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -8,7 +7,7 @@ import java.time.Instant;
  * Prevents what Git calls racily clean files. A write within the same timestamp tick as the one before it leaves a file's
  * identity as it was. If reading starts only after that tick, every write is either read or changes the identity.
  */
-final class TimestampGuard {
+public final class TimestampGuard {
     /** Kernels stamp with the time of their last tick, and exFAT counts in hundredths of a second. */
     private static final Duration FINE_TICK = Duration.ofMillis(20);
 
@@ -18,7 +17,7 @@ final class TimestampGuard {
     private Instant lastTickEnd = Instant.EPOCH;
     private Duration longestTick = FINE_TICK;
 
-    void note(FileIdentity identity) {
+    public void note(FileIdentity identity) {
         Instant changed = Instant.EPOCH.plusNanos(identity.changedNanos());
         boolean isCoarse = identity.changedNanos() % 1_000_000_000 == 0;
         if (isCoarse) longestTick = COARSE_TICK;
@@ -27,9 +26,14 @@ final class TimestampGuard {
     }
 
     /** How long to wait before reading. At most one tick, even if a file server's clock is ahead. */
-    Duration delay(Instant now) {
+    public Duration delay(Instant now) {
         if (!lastTickEnd.isAfter(now)) return Duration.ZERO;
         Duration remaining = Duration.between(now, lastTickEnd);
         return remaining.compareTo(longestTick) < 0 ? remaining : longestTick;
+    }
+
+    /** Whether every change from this time on gives the noted files other identities. */
+    public boolean isSettledAt(Instant time) {
+        return delay(time).isZero();
     }
 }

@@ -1,0 +1,52 @@
+package dev.fileswarm.agent.content.tree.staging;
+
+import dev.fileswarm.agent.content.store.Permissions;
+import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/** The use that one download makes of a {@link Spare}. The download calls the methods in their order here. */
+public final class FolderReuse {
+    private final Spare spare;
+    private final @Nullable Umask umask;
+    private SequencedMap<String, Long> wanted = Collections.emptySortedMap();
+    private Subtrees unchanged = Subtrees.NONE;
+    private String permissions = "";
+
+    /** @param umask for new folders; null for that of this process */
+    public FolderReuse(Spare spare, @Nullable Umask umask) {
+        this.spare = spare;
+        this.umask = umask;
+    }
+
+    /** Returns the parts that the base has as they are wanted, unless a file was edited in place. */
+    Subtrees findUnchanged(Path base, FolderDigests digests) throws IOException {
+        wanted = digests.finish();
+        unchanged = spare.stampsOf(base).untouchedIn(base, wanted);
+        return unchanged;
+    }
+
+    /** Takes such parts from the spare into a root that has just been created, if a new folder would have the same rights. */
+    Subtrees moveInto(Path staged) throws IOException {
+        permissions = Permissions.describe(staged) + (umask == null ? "" : " " + umask.bits());
+        return spare.moveInto(staged, unchanged, wanted, permissions);
+    }
+
+    /** Records the folders of the complete tree, for later versions. */
+    void stamp(Path staged, Path target, Iterable<TreeEntry> entries, FileIdentityTable identities)
+            throws IOException, InterruptedException {
+        FolderDigests digests = new FolderDigests();
+        for (TreeEntry entry : entries)
+            digests.add(
+                    entry,
+                    entry instanceof TreeEntry.File file
+                            ? identities.get(file.number()).orElseThrow()
+                            : null);
+        spare.remember(target, FolderStamps.take(staged, permissions, digests.finish()));
+    }
+}
