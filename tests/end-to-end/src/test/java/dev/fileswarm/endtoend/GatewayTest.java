@@ -204,7 +204,7 @@ class GatewayTest {
         }
     }
 
-    /** Returns a signed link that leads over loopback. */
+    /** Returns a link that leads over loopback. */
     private String link(String target) {
         return owner.run("link", target).expect(0).out().strip().replaceFirst("http://[^/]+", origin);
     }

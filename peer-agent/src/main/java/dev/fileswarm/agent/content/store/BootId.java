@@ -6,13 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Tells one run of the machine from another, where the operating system does. */
-final class BootId {
+public final class BootId {
     private static final Path LINUX = Path.of("/proc/sys/kernel/random/boot_id");
 
     private BootId() {}
 
     /** Printable ASCII; empty where the system does not tell. */
-    static String current() {
+    public static String current() {
         try {
             return Files.readString(LINUX, StandardCharsets.US_ASCII).strip();
         } catch (IOException e) {

@@ -169,7 +169,7 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
         }
     }
 
-    /** Serves from a view of what a signed link grants, so that neither ".." nor a symbolic link leads out of it. */
+    /** Serves from a view of what a link grants, so that neither ".." nor a symbolic link leads out of it. */
     private static void sendWithinRoot(Exchange exchange, OpenTree whole, List<String> names, Instant modified)
             throws AgentException, IOException, InterruptedException {
         int depth = exchange.rootDepth();

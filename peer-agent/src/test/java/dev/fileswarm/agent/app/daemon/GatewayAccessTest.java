@@ -37,7 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whom a gateway admits: by host name, token and signed link, with TLS, and how many at once. */
+/** Whom a gateway admits: by host name, token and link, with TLS, and how many at once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")

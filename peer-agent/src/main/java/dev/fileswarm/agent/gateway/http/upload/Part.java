@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http.upload;
 
+import dev.fileswarm.agent.content.store.BootId;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
@@ -57,11 +58,9 @@ final class Part {
             Files.writeString(recordOf(file), StoredJson.text(new Resumable(path.text(), length, bootId())));
     }
 
-    private static String bootId() throws IOException {
-        Path id = Path.of("/proc/sys/kernel/random/boot_id");
-        return Files.isReadable(id)
-                ? Files.readString(id).strip()
-                : "process " + ProcessHandle.current().pid();
+    private static String bootId() {
+        String id = BootId.current();
+        return id.isEmpty() ? "process " + ProcessHandle.current().pid() : id;
     }
 
     static Path recordOf(Path file) {
