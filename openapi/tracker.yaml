@@ -5773,7 +5773,8 @@ paths:
   /api/v1/contents:
     get:
       description: "Lists the contents that any peer offers or holds, online or offline,\
-        \ sorted by id. Use `prefix` to expand an abbreviated id."
+        \ sorted by id. Use `prefix` to expand an abbreviated id. The contents of\
+        \ private artifacts are listed too, without names."
       operationId: listContents
       parameters:
       - description: "The start of a content id, at least 8 hex digits."
@@ -5915,7 +5916,7 @@ paths:
           type: string
           description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
             \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
-            \ 65,536 non-empty chunks."
+            \ 65,536 non-empty chunks. `fileswarm id FILE` prints it."
           pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
       responses:
         "200":
@@ -6043,7 +6044,7 @@ paths:
           type: string
           description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
             \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
-            \ 65,536 non-empty chunks."
+            \ 65,536 non-empty chunks. `fileswarm id FILE` prints it."
           pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
       - in: query
         name: limit
@@ -6191,7 +6192,7 @@ paths:
           type: string
           description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
             \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
-            \ 65,536 non-empty chunks."
+            \ 65,536 non-empty chunks. `fileswarm id FILE` prints it."
           pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
       - description: "Chunk numbers, such as 0,2,3 (default: all)."
         in: query
@@ -6344,7 +6345,7 @@ paths:
           type: string
           description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
             \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
-            \ 65,536 non-empty chunks."
+            \ 65,536 non-empty chunks. `fileswarm id FILE` prints it."
           pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
       requestBody:
         content:
@@ -7314,10 +7315,12 @@ paths:
         required: true
         schema:
           type: string
+          maxLength: 255
           not:
             type: string
-            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
-          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       requestBody:
         content:
           application/json:
@@ -9017,7 +9020,7 @@ paths:
           type: string
           description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
             \ SIZE is below 2^53. A suffix must give a non-standard layout of at most\
-            \ 65,536 non-empty chunks."
+            \ 65,536 non-empty chunks. `fileswarm id FILE` prints it."
           pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
       - description: The file name. Omit it to withdraw all of the owner's offers
           of this content.
@@ -9365,7 +9368,8 @@ paths:
           application/json:
             examples:
               one:
-                summary: One small file
+                summary: One small file (`fileswarm id FILE` prints the id; sha256sum
+                  does not)
                 value:
                   offers:
                   - content: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
@@ -9816,10 +9820,12 @@ paths:
         required: true
         schema:
           type: string
+          maxLength: 255
           not:
             type: string
-            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
-          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - description: "A folder, such as `docs/protocols`. Omit it for the top."
         in: query
         name: path
@@ -14908,6 +14914,7 @@ components:
       - versions
     ArchiveReport:
       type: object
+      additionalProperties: false
       properties:
         versions:
           type: array
@@ -14926,10 +14933,12 @@ components:
           - string
           - "null"
           description: Leave it out for all of the owner's artifacts.
+          maxLength: 255
           not:
             type: string
-            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
-          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
+            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
+              u3164\\uFFA0]*$"
+          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
         owner:
           type: string
           not:
@@ -14941,6 +14950,10 @@ components:
           - string
           - "null"
           description: Leave it out for all tags.
+          not:
+            type: string
+            pattern: "^v[0-9]+$"
+          pattern: "^(\\*|[A-Za-z0-9][A-Za-z0-9._-]{0,63})$"
       required:
       - owner
     ArchivedVersion:
@@ -15255,6 +15268,12 @@ components:
           - "null"
           format: int32
           description: "The TCP port at those addresses (default: your listed port)."
+          maximum: 65535
+          minimum: 0
+          not:
+            type: integer
+            maximum: 1023
+            minimum: 1
         probe:
           type:
           - boolean
@@ -15809,6 +15828,7 @@ components:
         listing:
           type: string
           description: "The packed listing, in base64url."
+          pattern: "^[A-Za-z0-9_-]*={0,2}$"
         tree:
           type: string
           description: The version's tree id.
@@ -16210,6 +16230,10 @@ components:
           description: Names to look for in your site.
           items:
             type: string
+            not:
+              type: string
+              pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
+            pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
           maxItems: 300
           minItems: 0
         selection:
@@ -16229,6 +16253,7 @@ components:
       - startedAtMillis
     NewMirrorRecord:
       type: object
+      additionalProperties: false
       properties:
         discardedAt:
           type: integer
@@ -16240,6 +16265,7 @@ components:
           description: The caller's public key.
           maxLength: 43
           minLength: 0
+          pattern: "^[A-Za-z0-9_-]{43}=?$"
         kind:
           type: string
           pattern: ^(patterns|revision|listing|file)$
@@ -16283,7 +16309,9 @@ components:
       properties:
         content:
           type: string
-          description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT."
+          description: "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.\
+            \ `fileswarm id FILE` prints it. ROOT is a Merkle root, which equals the\
+            \ file's SHA-256 only up to 16 KiB."
           example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
           pattern: "^([0-9a-f]{64}-[1-9][0-9]{0,15}(-[cn][1-9][0-9]{0,15})?|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0)$"
         name:

@@ -23,7 +23,9 @@ record OfferRequest(
     record Entry(
             @NotNull
             @Schema(
-                    description = "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT.",
+                    description =
+                            "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT. `fileswarm id FILE` prints it."
+                                    + " ROOT is a Merkle root, which equals the file's SHA-256 only up to 16 KiB.",
                     example = Examples.CONTENT)
             String content,
 

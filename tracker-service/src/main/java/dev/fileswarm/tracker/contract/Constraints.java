@@ -46,12 +46,19 @@ class Constraints implements GlobalOpenApiCustomizer {
             entry("rollouts.name", ValueSchemas::artifactName),
             entry("SubscriptionRequest.name", ValueSchemas::artifactName),
             entry("ReportRequest.name", ValueSchemas::artifactName),
+            entry("ArchiveRequest.name", ValueSchemas::artifactName),
+            entry("ArchiveRequest.tag", ValueSchemas::tagNameOrAll),
+            entry("paths.name", ValueSchemas::artifactName),
+            entry("NeighborsRequest.peers", names -> ValueSchemas.peerName(names.getItems())),
+            entry("listing", ValueSchemas::base64Url),
+            entry("localPort", ValueSchemas::port),
             entry("watch", ValueSchemas::watchlist),
             entry("content", ValueSchemas::contentId),
             entry("body", ValueSchemas::contentId),
             entry("tree", ValueSchemas::treeId),
             entry("attributes", ValueSchemas::attributes),
             entry("time", ValueSchemas::versionTime),
+            entry("NewMirrorRecord.time", _ -> {}), // milliseconds
             entry("message", ValueSchemas::versionMessage),
             entry("text", ValueSchemas::messageText),
             entry("q", ValueSchemas::searchQuery),
@@ -64,7 +71,8 @@ class Constraints implements GlobalOpenApiCustomizer {
             entry("udpPort", ValueSchemas::port));
 
     /** Schemas that are parts of requests, besides those whose names end in "Request". */
-    private static final Set<String> REQUEST_PARTS = Set.of("NewOffer", "Announcement");
+    private static final Set<String> REQUEST_PARTS =
+            Set.of("NewOffer", "Announcement", "NewMirrorRecord", "ArchiveReport");
 
     @Override
     public void customise(OpenAPI contract) {

@@ -47,7 +47,8 @@ class ContractConfiguration implements WebMvcConfigurer {
                         new StringSchema()
                                 .description(
                                         "A content id: ROOT-SIZE, ROOT-SIZE-cBYTES or ROOT-SIZE-nCOUNT. SIZE is below 2^53. A"
-                                                + " suffix must give a non-standard layout of at most 65,536 non-empty chunks."));
+                                                + " suffix must give a non-standard layout of at most 65,536 non-empty chunks."
+                                                + " `fileswarm id FILE` prints it."));
     }
 
     /** Tools look for the contract at springdoc's default paths. */

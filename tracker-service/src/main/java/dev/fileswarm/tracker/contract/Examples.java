@@ -104,7 +104,7 @@ final class Examples {
             case "offer" ->
                 List.of(new Body(
                         "one",
-                        "One small file",
+                        "One small file (`fileswarm id FILE` prints the id; sha256sum does not)",
                         Map.of("offers", List.of(Map.of("content", CONTENT, "name", "hello.txt")))));
             case "announce" ->
                 List.of(new Body(

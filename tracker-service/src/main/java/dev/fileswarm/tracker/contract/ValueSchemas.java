@@ -82,6 +82,11 @@ final class ValueSchemas {
         forbid(schema, "^v[0-9]+$");
     }
 
+    static void tagNameOrAll(Schema<?> schema) {
+        tagName(schema);
+        require(schema, "\\*|" + Reference.Tag.FORM);
+    }
+
     /** A query is blank, or contains a letter or digit. */
     static void searchQuery(Schema<?> schema) {
         forbid(schema, "^\\s*[^\\p{L}\\p{N}\\s][^\\p{L}\\p{N}]*$");

@@ -65,6 +65,9 @@ class ConstraintsTest {
         listArtifacts | name    | big model.v2      | true
         listArtifacts | name    | .hidden           | false
         listArtifacts | name    | a:b               | false
+        listFolder    | name    | größe             | true
+        listFolder    | name    | server            | true
+        listFolder    | name    | a:b               | false
         getTag        | tag     | stable-1.0        | true
         getTag        | tag     | v7                | false
         listPeers     | since   | 60                | true
@@ -96,6 +99,12 @@ class ConstraintsTest {
         updateAddresses | {"tcpPort": 0, "udpPort": 1024, "host": null}                 | true
         updateAddresses | {"tcpPort": 1023}                                             | false
         updateAddresses | {"udpPort": 65536}                                            | false
+        reportConnectivity | {"localHosts": [], "localPort": 65535}                     | true
+        reportConnectivity | {"localHosts": [], "localPort": 65536}                     | false
+        reportConnectivity | {"localHosts": [], "localPort": 80}                        | false
+        replaceSubscriptions | {"items": [], "archives": [{"owner": "ann", "name": "big model", "tag": "*"}]} | true
+        replaceSubscriptions | {"items": [], "archives": [{"owner": "ann", "tag": ""}]}     | false
+        replaceSubscriptions | {"items": [], "archives": [{"owner": "ann", "tag": "v1"}]}   | false
         heartbeat       | {"epoch": null}                                               | true
         heartbeat       | null                                                          | true
         registerPeer    | {"name": "ben", "key": null, "tcpPort": null}                 | true
