@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -31,6 +32,7 @@ class ArtifactRemoval {
     private final ReadersStore readers;
     private final StoreClock storeClock;
     private final Clock clock;
+    private final ApplicationEventPublisher events;
 
     ArtifactRemoval(
             ArtifactStore artifacts,
@@ -40,7 +42,8 @@ class ArtifactRemoval {
             ArtifactAudit audit,
             ReadersStore readers,
             StoreClock storeClock,
-            Clock clock) {
+            Clock clock,
+            ApplicationEventPublisher events) {
         this.artifacts = artifacts;
         this.versions = versions;
         this.writers = writers;
@@ -49,6 +52,7 @@ class ArtifactRemoval {
         this.readers = readers;
         this.storeClock = storeClock;
         this.clock = clock;
+        this.events = events;
     }
 
     /** Returns false if there was no such artifact. */
@@ -66,6 +70,7 @@ class ArtifactRemoval {
         }
         if (artifact.removedThrough() > 0) versions.deleteThrough(id, artifact.removedThrough());
         if (removed) audit.removed(id);
+        events.publishEvent(new VersionsRemoved(id));
         return removed;
     }
 
@@ -89,6 +94,7 @@ class ArtifactRemoval {
                 id,
                 artifact -> versions.page(artifact, Long.MAX_VALUE, 1).isEmpty() ? artifact.toTombstone() : artifact);
         if (rest.isTombstone()) versions.deleteThrough(id, rest.removedThrough());
+        events.publishEvent(new VersionsRemoved(id));
     }
 
     private static void requireUntagged(ArtifactDocument artifact, long number) {

@@ -7,6 +7,7 @@ import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.artifact.TagVersion;
+import dev.fileswarm.tracker.artifact.VersionsRemoved;
 import dev.fileswarm.tracker.artifact.WriteAccess;
 import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Quota;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 
 /** Accepts the listings that a search may need, and removes the others. */
@@ -95,6 +97,12 @@ class Listings {
                 .sorted(Comparator.comparing(Missing::key))
                 .toList();
         return Page.cut(missing, limit, one -> Cursor.MISSING_LISTINGS.behind(one.key()));
+    }
+
+    /** Does not wait for the sweep, because a backup would keep the removed paths. */
+    @EventListener
+    void on(VersionsRemoved removed) {
+        prune(store.ofArtifact(removed.id()), tags.ofArtifacts(List.of(removed.id())));
     }
 
     void pruneOwner(PeerName owner) {

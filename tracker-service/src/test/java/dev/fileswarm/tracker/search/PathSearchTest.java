@@ -200,6 +200,21 @@ public class PathSearchTest {
     }
 
     @Test
+    void a_removal_takes_its_listings_out_of_the_store_before_it_is_answered() {
+        TestVersion docs = push("docs", 1, "secret");
+        push("docs", 2, "plain");
+        push("other", 1, "file");
+        assertThat(stored()).hasSize(3);
+
+        ann.api().delete(docs.path() + "/versions/1").is(204);
+        assertThat(stored()).hasSize(2).noneMatch(head -> head.id().endsWith(docs.tree()));
+        ann.api().delete(docs.path()).is(204);
+        assertThat(stored()).hasSize(1);
+        ann.api().delete("/api/v1/peers/" + ann.name()).is(204);
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
     void a_halted_rollout_shows_the_previous_version() {
         push("docs", 1, "old");
         TestRollout.subscribe(ben, ann.name() + "/docs:latest").is(204);

@@ -1,0 +1,4 @@
+package dev.fileswarm.tracker.artifact;
+
+/** One or all versions of an artifact were removed. Published in the writing thread, after the write; a crash can lose it. */
+public record VersionsRemoved(ArtifactId id) {}
