@@ -10,6 +10,7 @@ import dev.fileswarm.tracker.peer.member.HalfDoneRemovals;
 import dev.fileswarm.tracker.peer.member.Operators;
 import dev.fileswarm.tracker.peer.signing.Cluster;
 import dev.fileswarm.tracker.peer.signing.StandingInvitation;
+import dev.fileswarm.tracker.store.ChangeCounter;
 import dev.fileswarm.tracker.store.WriteProbe;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -135,8 +136,12 @@ final class TrackerProcess implements AutoCloseable {
     }
 
     private void registerStore(SingletonBeanRegistry beans) {
-        if (store != null) beans.registerSingleton("embeddedStore", store);
-        else beans.registerSingleton("storeTls", (MongoClientSettingsBuilderCustomizer) options.mongoUri()::applyTlsTo);
+        if (store != null) {
+            beans.registerSingleton("embeddedStore", store);
+            beans.registerSingleton("changeCounter", (ChangeCounter) store::changesOf);
+        } else {
+            beans.registerSingleton("storeTls", (MongoClientSettingsBuilderCustomizer) options.mongoUri()::applyTlsTo);
+        }
     }
 
     private void admitSecrets(ConfigurableApplicationContext beans) {

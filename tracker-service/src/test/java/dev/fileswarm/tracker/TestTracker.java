@@ -2,6 +2,7 @@ package dev.fileswarm.tracker;
 
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
 import dev.fileswarm.tracker.peer.member.Operators;
+import dev.fileswarm.tracker.store.ChangeCounter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -167,7 +168,15 @@ public final class TestTracker implements AutoCloseable {
         }
     }
 
-    private record Store(String uri, List<AutoCloseable> alsoToClose) {}
+    private record Store(String uri, List<AutoCloseable> alsoToClose) {
+        /** As in production, only the tracker that owns an embedded store has its counter. */
+        void registerCounter(ConfigurableApplicationContext context) {
+            for (AutoCloseable owned : alsoToClose) {
+                if (owned instanceof EmbeddedStore store)
+                    context.getBeanFactory().registerSingleton("changeCounter", (ChangeCounter) store::changesOf);
+            }
+        }
+    }
 
     private int port(String server) {
         return ((WebServerApplicationContext) context).getWebServer().getPort();
@@ -190,7 +199,8 @@ public final class TestTracker implements AutoCloseable {
         String[] arguments = all.entrySet().stream()
                 .map(property -> "--" + property.getKey() + "=" + property.getValue())
                 .toArray(String[]::new);
-        ConfigurableApplicationContext context = application(configurations).run(arguments);
+        ConfigurableApplicationContext context =
+                application(configurations).initializers(store::registerCounter).run(arguments);
         List<AutoCloseable> toClose = new ArrayList<>(store.alsoToClose());
         toClose.addFirst(context);
         return new TestTracker(context, toClose);

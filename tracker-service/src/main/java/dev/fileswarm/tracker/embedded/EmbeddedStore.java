@@ -25,6 +25,7 @@ public final class EmbeddedStore implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedStore.class);
 
     private final StoreFolder folder;
+    private final JournaledBackend backend = new JournaledBackend();
     private final Journal journal;
     private final Compactor compactor;
     private final StoreServer server;
@@ -68,7 +69,6 @@ public final class EmbeddedStore implements AutoCloseable {
     private EmbeddedStore(StoreFolder folder, SocketAddress address, Disk disk, long compactFromBytes)
             throws IOException {
         this.folder = folder;
-        JournaledBackend backend = new JournaledBackend();
         AtomicLong replayed = new AtomicLong();
         JournalFile file = folder.openJournal(effect -> {
             backend.replay(effect);
@@ -120,6 +120,11 @@ public final class EmbeddedStore implements AutoCloseable {
     /** Creates a client of a store that {@link #openInProcess} has opened. */
     public MongoClient newClient(MongoClientSettings settings, MongoDriverInformation driver) {
         return InProcessTransport.newClient(server.address(), settings, driver);
+    }
+
+    /** Counts the writes to the collections of this name, whichever client made them. */
+    public long changesOf(String collection) {
+        return backend.changesOf(collection);
     }
 
     /** Answers what was asked before, makes all of it durable, and lets go of the folder. */

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The memory backend with databases that report their effects. */
 final class JournaledBackend extends MemoryBackend {
     private final Map<String, JournaledDatabase> journaled = new ConcurrentHashMap<>();
+    private final Map<String, Long> changes = new ConcurrentHashMap<>();
     private volatile Effect.Sink sink = effect -> {};
 
     /** From now on effects are reported; until now they were replayed. */
@@ -16,7 +17,12 @@ final class JournaledBackend extends MemoryBackend {
     }
 
     void record(Effect effect) {
+        changes.merge(effect.namespace().substring(effect.namespace().indexOf('.') + 1), 1L, Long::sum);
         sink.record(effect);
+    }
+
+    long changesOf(String collection) {
+        return changes.getOrDefault(collection, 0L);
     }
 
     /** Also called when databases are merely listed, so the one that there is must come back. */

@@ -25,6 +25,10 @@ record SharedFolder(
     }
 
     String key() {
+        return keyOf(artifact);
+    }
+
+    static String keyOf(ArtifactId artifact) {
         return artifact.owner().lowerCase() + "/" + artifact.name();
     }
 }

@@ -1,7 +1,7 @@
 /**
  * The listings of versions, and the search of their paths (docs/internals/search.md).
  *
- * <p>Each request reads from the store which versions count and who may see them. Only the indexes of listings stay in memory.
+ * <p>Each request sees the versions and readers that the store has at that moment.
  *
  * <p>Cannot tell whether a listing is true, and never changes an artifact.
  */

@@ -13,6 +13,7 @@ import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
 import dev.fileswarm.tracker.TestWriters;
 import dev.fileswarm.tracker.peer.PeerEvent;
+import dev.fileswarm.tracker.search.PathSearchTest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -262,6 +263,21 @@ class SuccessionsTest {
         assertThat(ben.api().get(model + "/writers").text("ownerKey")).isEqualTo(ann.key());
         setWriter(next, "model", 1, ben);
         second.publish().is(201);
+    }
+
+    @Test
+    void a_former_keys_writer_finds_no_more_private_paths() {
+        PathSearchTest.putListing(first, "withheld").is(204);
+        ann.api()
+                .send("PUT", model + "/readers", Api.body("readers", List.of("@others")))
+                .is(200);
+        setWriter(ann, "model", 1, ben);
+        for (int i = 0; i < 3; i++)
+            assertThat(ben.api().items("/api/v1/paths?q=withheld", 10)).hasSize(1);
+
+        replace();
+
+        assertThat(ben.api().items("/api/v1/paths?q=withheld", 10)).isEmpty();
     }
 
     @Test

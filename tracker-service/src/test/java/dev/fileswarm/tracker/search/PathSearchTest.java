@@ -267,6 +267,43 @@ public class PathSearchTest {
     }
 
     @Test
+    void a_repeated_search_follows_each_loss_of_access_at_another_tracker() {
+        TestVersion docs = push("docs", 1, "secret");
+        try (TestTracker other = tracker().another(Map.of())) {
+            Api owner = other.api().as(ann.token());
+            Api operator = other.api().as(other.operatorToken());
+            String group = "/api/v1/members/" + ben.name() + "/groups/searchers";
+
+            assertHides(() -> owner.send("PUT", docs.path() + "/readers", Api.body("readers", List.of("@searchers")))
+                    .is(200));
+            operator.put(group).is(204);
+            assertHides(() -> operator.delete(group).is(204));
+            owner.send("PUT", docs.path() + "/readers", Api.body("readers", List.of(ben.name())))
+                    .is(200);
+            assertHides(
+                    () -> owner.delete(docs.path() + "/readers/" + ben.name()).is(200));
+            owner.send(
+                            "PUT",
+                            docs.path() + "/writers",
+                            TestWriters.request(
+                                    ann, ann, "docs", 1, List.of(Api.body("name", ben.name(), "key", ben.key()))))
+                    .is(200);
+            assertHides(() -> owner.send(
+                            "PUT", docs.path() + "/writers", TestWriters.request(ann, ann, "docs", 2, List.of()))
+                    .is(200));
+            push("public", 1, "secret");
+            assertHides(() -> owner.delete("/api/v1/sessions/current").is(204));
+        }
+    }
+
+    private void assertHides(Runnable change) {
+        for (int i = 0; i < 3; i++)
+            assertThat(found(ben.api(), "q=secret&online=true")).hasSize(1);
+        change.run();
+        assertThat(found(ben.api(), "q=secret&online=true")).isEmpty();
+    }
+
+    @Test
     void bad_listings_are_refused_and_change_nothing() {
         TestVersion version = push("docs", 1, "good");
         for (String text : List.of(
@@ -344,9 +381,12 @@ public class PathSearchTest {
     }
 
     private List<String> found(Api caller, String parameters) {
-        return caller.items(query(parameters), 1_000).stream()
-                .map(item -> item.path("path").asString())
-                .toList();
+        List<JsonNode> items = caller.items(query(parameters), 1_000);
+        assertThat(caller.items("/api/v1/paths?" + parameters, 1_000))
+                .as("the search of all owners, which may reuse what it has read")
+                .filteredOn(item -> item.path("owner").asString().equals(ann.name()))
+                .isEqualTo(items);
+        return items.stream().map(item -> item.path("path").asString()).toList();
     }
 
     private static List<String> urls(Api caller, List<String> requests) {
