@@ -485,7 +485,7 @@ components:
     q:
       name: q
       in: query
-      description: Words to search for at any depth, ignoring case and accents. At most 500 matches are returned.
+      description: Words to search for at any depth, ignoring case and accents. `*.pdf` matches an extension. At most 500 matches are returned.
       schema: { type: string }
     listingFormat:
       name: format

@@ -9203,6 +9203,14 @@ paths:
             pattern: "^\\.\\.?$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\u3164\\\
               uFFA0]*$"
           pattern: "^[^/\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
+      - description: "Only names with this extension, such as `c` or `tar.gz`, ignoring\
+          \ case. Feature `extension`."
+        in: query
+        name: extension
+        required: false
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._+~-]{0,31}$"
       - in: query
         name: owner
         required: false
@@ -9647,6 +9655,14 @@ paths:
         required: false
         schema:
           type: string
+      - description: "Only names with this extension, such as `c` or `tar.gz`, ignoring\
+          \ case. Feature `extension`."
+        in: query
+        name: extension
+        required: false
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9][A-Za-z0-9._+~-]{0,31}$"
       - in: query
         name: owner
         required: false

@@ -14,7 +14,7 @@ import { request } from './api.js';
 import { Copies } from './copies.js';
 import { GatewayLink, offerUrl } from './gateway.js';
 import { describeLength, ListTable, useList } from './list.js';
-import { PathResults, usePathSearch } from './paths.js';
+import { PathResults, searchParams, usePathSearch } from './paths.js';
 import { useSession } from './session.js';
 
 /** @import { Column } from '/kit/table.js' */
@@ -57,7 +57,7 @@ export function FilesView() {
   const { tracker, overview } = useSession();
   const { params } = useRoute();
   const q = params.get('q') ?? '';
-  const list = useList(['offers'], { q });
+  const list = useList(['offers'], searchParams(q));
   const paths = usePathSearch(q);
   const pathCount = paths.data?.items.length;
   const isOnlyPaths = q !== '' && params.get('kind') === 'paths';

@@ -22,11 +22,22 @@ const REFRESH_MILLIS = 5_000;
 const MAX_RESULTS = 1_000;
 
 /**
+ * The parameters for a typed search. The first word like `*.pdf` is the extension.
+ *
+ * @param {string} text
+ * @returns {Record<string, string>}
+ */
+export function searchParams(text) {
+  const glob = /(?:^|\s)\*\.([a-z\d][\w.+~-]{0,31})(?!\S)/i.exec(text);
+  return glob ? { q: text.replace(glob[0], ''), extension: String(glob[1]) } : { q: text };
+}
+
+/**
  * @param {string} q empty for no search
  * @returns {Polled<?Found>}
  */
 export function usePathSearch(q) {
-  const params = { q, limit: MAX_RESULTS };
+  const params = { ...searchParams(q), limit: MAX_RESULTS };
   return usePoll(async (signal) => (q && token.value ? request('GET', ['paths'], { params, signal }) : null), REFRESH_MILLIS, [q]);
 }
 

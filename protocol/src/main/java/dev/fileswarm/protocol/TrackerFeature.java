@@ -49,7 +49,9 @@ public enum TrackerFeature {
     /** An owner's key can be replaced. */
     SUCCESSIONS,
     /** Versions have listings, and their paths can be searched. */
-    LISTINGS;
+    LISTINGS,
+    /** Searches of offers and paths take {@code extension}. */
+    EXTENSION;
 
     /** What a tracker of this release lists. */
     public static final List<String> LISTED_NAMES =

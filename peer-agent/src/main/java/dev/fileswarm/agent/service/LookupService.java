@@ -41,12 +41,17 @@ public interface LookupService {
 
     /** Like {@link #paths}, with words as the only filter. */
     default Optional<FoundPaths> searchPaths(String words, int limit) throws AgentException, IOException {
-        return paths(OfferFilter.ofWords(words), limit);
+        return paths(OfferFilter.ofWords(words).withGlobAsExtension(), limit);
     }
 
     /** Returns the first offers of online machines whose names have the words; all of them for a blank text. */
     default List<FileRow> search(String words, int limit) throws AgentException, IOException {
-        return offers((words.isBlank() ? OfferFilter.ALL : OfferFilter.ofWords(words)).onlyOnline(), limit)
+        return offers(
+                        (words.isBlank()
+                                        ? OfferFilter.ALL
+                                        : OfferFilter.ofWords(words).withGlobAsExtension())
+                                .onlyOnline(),
+                        limit)
                 .rows();
     }
 

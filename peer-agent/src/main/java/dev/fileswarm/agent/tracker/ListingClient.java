@@ -66,11 +66,13 @@ public final class ListingClient {
         String after = null;
         int unsearched = 0;
         do {
-            Query query = TrackerClient.filtered("/paths", filter)
+            Query query = tracker.filtered("/paths", filter)
                     .with("after", after)
                     .with("limit", Math.min(Page.MAX_LIMIT, limit - items.size()));
             FoundPaths page = tracker.get(query, PATHS);
-            items.addAll(page.items());
+            page.items().stream()
+                    .filter(item -> filter.allowsExtensionOf(item.path()))
+                    .forEach(items::add);
             unsearched = Math.max(unsearched, page.unsearched());
             after = page.next();
         } while (after != null && items.size() < limit);

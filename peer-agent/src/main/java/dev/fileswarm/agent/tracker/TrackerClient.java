@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JavaType;
@@ -305,12 +306,20 @@ public final class TrackerClient implements AutoCloseable {
 
     /** Offers by name of the file, owner and content. */
     public Page<Offer> offers(OfferFilter filter, String after, int limit) throws TrackerException {
-        return get(filtered("/offers", filter).with("after", after).with("limit", limit), OFFERS);
+        Page<Offer> page = get(filtered("/offers", filter).with("after", after).with("limit", limit), OFFERS);
+        return new Page<>(
+                page.items().stream()
+                        .filter(offer -> filter.allowsExtensionOf(offer.name()))
+                        .toList(),
+                page.next());
     }
 
-    static Query filtered(String path, OfferFilter filter) {
+    /** An earlier tracker gets the extension as a word, and finds too much. So the caller checks the extension of each result. */
+    Query filtered(String path, OfferFilter filter) throws TrackerException {
+        boolean asWord = filter.extension() != null && !supports(TrackerFeature.EXTENSION);
         return new Query(path)
-                .with("q", filter.words())
+                .with("q", asWord ? Objects.toString(filter.words(), "") + " " + filter.extension() : filter.words())
+                .with("extension", asWord ? null : filter.extension())
                 .with("name", filter.name())
                 .with("owner", filter.owner())
                 .with("minSize", filter.minSizeBytes())

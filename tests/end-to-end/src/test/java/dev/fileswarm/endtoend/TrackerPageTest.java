@@ -125,6 +125,16 @@ class TrackerPageTest {
     }
 
     @Test
+    void a_glob_finds_files_by_their_extension() {
+        peer("globber").offer(List.of("kernel.zig", "zigzag.csv"));
+
+        signInAndOpen("files?q=*.zig");
+
+        browser.await(ROW, "kernel.zig");
+        assertThat(browser.texts(ROW)).hasSize(1);
+    }
+
+    @Test
     void files_are_text_in_natural_order_and_an_operator_removes_one() throws IOException {
         String markup = "report <b>free films.exe";
         ann.run("offer", network.file(markup, 1_000, 1).toString()).expect(0);

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.content;
 
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.FileExtension;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.Fails;
@@ -14,6 +15,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -72,6 +74,10 @@ class OfferController {
                     String q,
             @Parameter(description = "The exact file name (case-sensitive).") @RequestParam(required = false)
                     String name,
+            @Parameter(description = SearchWords.EXTENSION)
+                    @RequestParam(required = false)
+                    @Pattern(regexp = FileExtension.FORM, message = FileExtension.RULE)
+                    String extension,
             @RequestParam(required = false) PeerName owner,
             @Parameter(description = "Minimum size in bytes.") @RequestParam(required = false) @Min(0) Long minSize,
             @Parameter(description = "Maximum size in bytes.") @RequestParam(required = false) @Min(0) Long maxSize,
@@ -81,7 +87,8 @@ class OfferController {
                     String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
-        OfferFilter filter = new OfferFilter(SearchWords.parse(q), wholeName(name), owner, minSize, maxSize, online);
+        OfferFilter filter = new OfferFilter(
+                SearchWords.parse(q, extension), wholeName(name), extension, owner, minSize, maxSize, online);
         String behind = Cursor.OFFERS.key(after);
         return search.list(filter, behind, limit, caller);
     }

@@ -7,6 +7,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.store.BulkInsert;
 import dev.fileswarm.tracker.store.OneAnswer;
 import dev.fileswarm.tracker.store.StoreIndexes;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -86,8 +87,11 @@ class OfferStore implements StoreIndexes {
     /** What must be equal stands at the top, where every store finds its index by it. */
     private static Query query(List<Criteria> words, OfferFilter filter) {
         Query query = new Query();
-        if (words.size() == 1) query.addCriteria(words.getFirst());
-        else if (!words.isEmpty()) query.addCriteria(new Criteria().andOperator(words));
+        List<Criteria> all = new ArrayList<>(words);
+        if (filter.extension() != null)
+            all.add(where("name").regex(("." + filter.extension()).replaceAll("[.+]", "[$0]") + "$", "i"));
+        if (all.size() == 1) query.addCriteria(all.getFirst());
+        else if (!all.isEmpty()) query.addCriteria(new Criteria().andOperator(all));
         if (filter.name() != null) query.addCriteria(where("name").is(filter.name()));
         if (filter.owner() != null)
             query.addCriteria(where("owner").is(filter.owner().lowerCase()));

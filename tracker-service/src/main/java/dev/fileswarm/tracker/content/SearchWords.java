@@ -2,18 +2,29 @@ package dev.fileswarm.tracker.content;
 
 import dev.fileswarm.tracker.problem.ProblemException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the {@code q} parameter of a search by name. */
 @NullMarked
 public final class SearchWords {
+    public static final String EXTENSION =
+            "Only names with this extension, such as `c` or `tar.gz`, ignoring case. Feature `extension`.";
+
     private static final int MAX_WORDS = 16;
 
     /** A word has a term for each change of script, and each term may cost a query. The first terms narrow the search enough. */
     private static final int MAX_TERMS = 32;
 
     private SearchWords() {}
+
+    /** Adds the terms of an extension. Every name with that extension has them, so the index narrows the search. */
+    static List<String> parse(@Nullable String q, @Nullable String extension) {
+        return Stream.concat(parse(q).stream(), parse(extension).stream())
+                .distinct()
+                .toList();
+    }
 
     /** Returns the terms to look for; none if the parameter is absent or blank. */
     public static List<String> parse(@Nullable String q) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.search;
 
+import dev.fileswarm.protocol.name.FileExtension;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.artifact.ArtifactId;
 import dev.fileswarm.tracker.content.FileName;
@@ -16,6 +17,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Objects;
@@ -68,6 +70,11 @@ class PathController {
                     String q,
             @Parameter(description = "The exact file name (case-sensitive).") @RequestParam(required = false) @Nullable
                     String name,
+            @Parameter(description = SearchWords.EXTENSION)
+                    @RequestParam(required = false)
+                    @Pattern(regexp = FileExtension.FORM, message = FileExtension.RULE)
+                    @Nullable
+                    String extension,
             @RequestParam(required = false) @Nullable PeerName owner,
             @Parameter(description = "Minimum size in bytes.") @RequestParam(required = false) @Min(0) @Nullable
                     Long minSize,
@@ -81,7 +88,7 @@ class PathController {
                     String after,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
-        PathFilter filter = new PathFilter(SearchWords.parse(q), name, minSize, maxSize);
+        PathFilter filter = new PathFilter(SearchWords.parse(q), name, extension, minSize, maxSize);
         List<SharedFolder> folders = scope.all(caller, owner).stream()
                 .filter(folder -> online == null || online == folder.online())
                 .toList();

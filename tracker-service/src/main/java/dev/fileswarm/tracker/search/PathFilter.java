@@ -1,6 +1,8 @@
 package dev.fileswarm.tracker.search;
 
+import dev.fileswarm.protocol.name.FileExtension;
 import dev.fileswarm.tracker.content.FileName;
+import dev.fileswarm.tracker.content.SearchWords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +15,21 @@ import org.jspecify.annotations.Nullable;
 record PathFilter(
         List<String> words,
         @Nullable String name,
+        @Nullable String extension,
         @Nullable Long minSizeBytes,
         @Nullable Long maxSizeBytes) {
-    /** The terms that a file of that name has; none if no file can have it. */
+    /** The terms that a file of that name or extension has; none if no file can have it. */
     List<String> nameTerms() {
-        return name == null || name.length() > FileName.MAX_BYTES ? List.of() : FileName.words(name);
+        if (name == null) return SearchWords.parse(extension);
+        return name.length() > FileName.MAX_BYTES ? List.of() : FileName.words(name);
+    }
+
+    boolean allowsAnyName() {
+        return name == null && extension == null;
+    }
+
+    boolean allowsName(String found) {
+        return (name == null || name.equals(found)) && (extension == null || FileExtension.matches(extension, found));
     }
 
     boolean allowsSize(long bytes) {

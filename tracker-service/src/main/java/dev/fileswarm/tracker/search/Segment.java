@@ -61,8 +61,7 @@ final class Segment {
     }
 
     boolean hasNameAndSize(int number, PathFilter filter) {
-        return filter.allowsSize(sizes[number])
-                && (filter.name() == null || filter.name().equals(names.get(number)));
+        return filter.allowsSize(sizes[number]) && (filter.allowsAnyName() || filter.allowsName(names.get(number)));
     }
 
     ListedFile file(int number) {

@@ -72,7 +72,7 @@ class PathIndexTest {
     private static List<String> found(PathIndex index, List<String> words, String name) {
         List<String> paths = new ArrayList<>();
         for (PathIndex.Tier tier : PathIndex.Tier.values()) {
-            PathIndex.Matches matches = index.matches(new PathFilter(words, name, null, null), tier);
+            PathIndex.Matches matches = index.matches(new PathFilter(words, name, null, null, null), tier);
             while (matches.advance()) paths.add(matches.current().path());
         }
         return paths.stream().sorted().toList();

@@ -73,6 +73,41 @@ public class PathSearchTest {
     }
 
     @Test
+    void an_extension_selects_the_same_paths_and_offers() {
+        String[] names = {"MAIN.C", "a.c++", "a.c.txt", "a.tar.gz", "a.tar_gz", "c", "cats.csv", "util.c"};
+        push("docs", 1, Stream.of(names).map(name -> "src.c/" + name).toArray(String[]::new));
+        for (String name : names)
+            ann.api()
+                    .send(
+                            "POST",
+                            "/api/v1/offers",
+                            Api.body("offers", List.of(Api.body("content", "ab".repeat(32) + "-1", "name", name))))
+                    .is(200);
+
+        Map.of(
+                        "c",
+                        List.of("MAIN.C", "util.c"),
+                        "C&q=ut",
+                        List.of("util.c"),
+                        "c&q=cats",
+                        List.<String>of(),
+                        "tar.gz",
+                        List.of("a.tar.gz"),
+                        "c%2B%2B",
+                        List.of("a.c++"))
+                .forEach((extension, expected) -> {
+                    assertThat(found(ben.api(), "extension=" + extension))
+                            .map(path -> path.replace("src.c/", ""))
+                            .isEqualTo(expected);
+                    assertThat(ben.api().items("/api/v1/offers?owner=" + ann.name() + "&extension=" + extension, 1))
+                            .map(item -> item.path("name").asString())
+                            .isEqualTo(expected);
+                });
+        assertThat(found(ben.api(), "q=src&extension=c")).hasSize(2);
+        ben.api().get(query("extension=*.c")).is(400).names("extension");
+    }
+
+    @Test
     void a_listing_of_several_segments_loses_no_file_and_needs_room() {
         String[] paths = IntStream.range(1_000, 3_500)
                 .mapToObj(i -> "long".repeat(60) + "/" + i)

@@ -56,6 +56,12 @@ public final class Lookups {
 
     /** Reads the tracker's offers, up to a limit. */
     public LookupService.Offers offers(OfferFilter filter, int limit) throws IOException {
+        if (filter.extension() != null) {
+            // A running agent of an earlier release would drop the extension, here and in the search of paths that
+            // follows.
+            isChosen = true;
+            agent = null;
+        }
         return run(lookups -> lookups.offers(filter, limit));
     }
 

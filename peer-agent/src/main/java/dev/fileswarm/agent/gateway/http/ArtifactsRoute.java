@@ -152,7 +152,7 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
     /** The tracker answers with all that this machine may read, so neither its matches nor their number may reach a client unfiltered. */
     private List<FoundPaths.Item> askTracker(@Nullable PeerName owner, Search search) throws AgentException {
         if (search.query().codePoints().noneMatch(Character::isLetterOrDigit)) return List.of();
-        OfferFilter filter = new OfferFilter(search.query(), null, owner, null, null, null);
+        OfferFilter filter = new OfferFilter(search.query(), null, owner, null, null, null).withGlobAsExtension();
         Optional<FoundPaths> found = TrackerProblems.explaining(() -> listings.search(filter, MAX_TRACKER_MATCHES));
         if (found.isEmpty() || found.get().unsearched() > 0) search.markIncomplete();
         return found.map(FoundPaths::items).orElse(List.of());

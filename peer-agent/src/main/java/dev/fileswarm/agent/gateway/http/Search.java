@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.gateway.http.format.Row;
+import dev.fileswarm.protocol.name.FileExtension;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.List;
@@ -35,11 +36,12 @@ final class Search {
         return query;
     }
 
-    /** Whether a path contains every word, ignoring case and accents. */
+    /** Whether a path contains every word, ignoring case and accents. A word like {@code *.pdf} matches the extension. */
     boolean matches(String path) {
         String folded = fold(path);
         for (String word : words) {
-            if (!folded.contains(word)) return false;
+            if (!folded.contains(word) && !(word.startsWith("*.") && FileExtension.matches(word.substring(2), folded)))
+                return false;
         }
         return true;
     }

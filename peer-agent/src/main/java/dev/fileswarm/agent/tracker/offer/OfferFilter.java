@@ -1,6 +1,10 @@
 package dev.fileswarm.agent.tracker.offer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.fileswarm.protocol.name.FileExtension;
 import dev.fileswarm.protocol.name.PeerName;
+import java.util.ArrayList;
+import java.util.List;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
@@ -16,8 +20,14 @@ public record OfferFilter(
         @JsonSerialize(using = ToStringSerializer.class) PeerName owner,
         Long minSizeBytes,
         Long maxSizeBytes,
-        Boolean online) {
+        Boolean online,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String extension) {
     public static final OfferFilter ALL = new OfferFilter(null, null, null, null, null, null);
+
+    public OfferFilter(
+            String words, String name, PeerName owner, Long minSizeBytes, Long maxSizeBytes, Boolean online) {
+        this(words, name, owner, minSizeBytes, maxSizeBytes, online, null);
+    }
 
     public static OfferFilter ofWords(String words) {
         return new OfferFilter(words, null, null, null, null, null);
@@ -29,6 +39,30 @@ public record OfferFilter(
     }
 
     public OfferFilter onlyOnline() {
-        return new OfferFilter(words, name, owner, minSizeBytes, maxSizeBytes, true);
+        return new OfferFilter(words, name, owner, minSizeBytes, maxSizeBytes, true, extension);
+    }
+
+    /** Reads the words as a person means them: the first one like {@code *.pdf} is the extension. */
+    public OfferFilter withGlobAsExtension() {
+        if (words == null) return this;
+        List<String> others = new ArrayList<>(List.of(words.strip().split("\\s+")));
+        String typed = others.stream()
+                .flatMap(word -> FileExtension.ofGlob(word).stream())
+                .findFirst()
+                .orElse(null);
+        if (typed == null) return this;
+        others.remove("*." + typed);
+        return new OfferFilter(
+                others.isEmpty() ? null : String.join(" ", others),
+                name,
+                owner,
+                minSizeBytes,
+                maxSizeBytes,
+                online,
+                typed);
+    }
+
+    public boolean allowsExtensionOf(String file) {
+        return extension == null || FileExtension.matches(extension, file);
     }
 }

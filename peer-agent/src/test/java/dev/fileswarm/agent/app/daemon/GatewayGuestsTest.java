@@ -174,6 +174,8 @@ class GatewayGuestsTest {
         "/artifacts/anna/lab/, resume, v1/docs/deep/Résumé.txt",
         "/artifacts/anna/, resume, lab/v1/docs/deep/Résumé.txt",
         "/, resume, artifacts/anna/lab/v1/docs/deep/Résumé.txt",
+        "/artifacts/anna/, *.txt+deep, lab/v1/docs/deep/Résumé.txt",
+        "/files/, *.TXT+note, notes.txt",
         "/files/, note, notes.txt"
     })
     void searchesAtEachLevel(String path, String query, String match) throws Exception {

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.LookupService.Offers;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
+import dev.fileswarm.protocol.name.FileExtension;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -44,6 +45,12 @@ public final class SearchCommand extends Command implements Lacking {
     @Option(names = "--owner", paramLabel = "NAME", description = "Only files that this machine offers.")
     String owner;
 
+    @Option(
+            names = "--extension",
+            paramLabel = "EXT",
+            description = "Only files with this extension. On a terminal, '*.EXT' does the same.")
+    String extension;
+
     @Option(names = "--min-size", paramLabel = "SIZE", description = "Only files of at least this size, such as 10MiB.")
     String minSize;
 
@@ -68,7 +75,8 @@ public final class SearchCommand extends Command implements Lacking {
 
     @Override
     public Optional<Question> lacks() {
-        boolean isAnything = words.isEmpty() && owner == null && minSize == null && maxSize == null && !online;
+        boolean isAnything =
+                words.isEmpty() && extension == null && owner == null && minSize == null && maxSize == null && !online;
         return isAnything ? Optional.of(new Question("Search for:", "", true)) : Optional.empty();
     }
 
@@ -85,14 +93,15 @@ public final class SearchCommand extends Command implements Lacking {
         }
         Offers found = member().lookups().offers(filter, limit);
         PathRows inFolders = PathRows.find(this, paths, filter, limit);
-        boolean hasArtifacts = ArtifactRows.show(
-                this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
+        boolean hasArtifacts = filter.extension() == null
+                && ArtifactRows.show(
+                        this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
         Table table = FileRows.table(output(), found.rows());
         if (!(hasArtifacts || inFolders.hasRows()) || table.size() > 0) table.print("no file matches");
         if (inFolders.hasRows() && table.size() > 0) output().line("");
         inFolders.print();
         FileRows.noteAgentless(output(), found.rows());
-        if (found.rows().isEmpty())
+        if (found.rows().isEmpty() && filter.extension() == null)
             ArtifactRows.noteOmitted(
                     this, artifacts, filter.words(), filter.owner(), version -> matches(version, filter));
         boolean isCut = found.cut() || inFolders.isCut();
@@ -118,6 +127,23 @@ public final class SearchCommand extends Command implements Lacking {
         Long min = minSize == null ? null : (Long) Sizes.parse(minSize, "--min-size");
         Long max = maxSize == null ? null : (Long) Sizes.parse(maxSize, "--max-size");
         String text = words.isEmpty() ? null : String.join(" ", words);
-        return new OfferFilter(text, null, ownerName, min, max, online ? true : null);
+        String bare = extension == null ? null : extension.replaceFirst("^\\*?\\.", "");
+        if (bare != null && !bare.matches(FileExtension.FORM))
+            throw CommandFailure.usage("--extension takes one extension", "write it like pdf or tar.gz");
+        return readGlob(new OfferFilter(text, null, ownerName, min, max, online ? true : null, bare));
+    }
+
+    /** For a program, a word like {@code *.c} stays a prefix, as in earlier releases. */
+    private OfferFilter readGlob(OfferFilter filter) {
+        OfferFilter meant = filter.withGlobAsExtension();
+        if (meant.equals(filter)) return filter;
+        if (!output().isForPerson()) {
+            output().note("this output reads *." + meant.extension()
+                    + " as the start of a word; for the extension, use --extension " + meant.extension());
+            return filter;
+        }
+        if (extension != null || !meant.withGlobAsExtension().equals(meant))
+            throw CommandFailure.usage("a search takes one extension", "search once for each");
+        return meant;
     }
 }

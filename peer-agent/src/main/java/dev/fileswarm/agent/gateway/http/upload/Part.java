@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.gateway.http.upload;
 
-import dev.fileswarm.agent.content.store.BootId;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.content.store.BootId;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.gateway.http.Refusal;

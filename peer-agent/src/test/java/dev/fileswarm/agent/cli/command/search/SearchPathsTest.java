@@ -7,14 +7,18 @@ import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.tracker.artifact.FoundPaths;
 import dev.fileswarm.protocol.TrackerFeature;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code search} shows of pushed folders. The end-to-end PublisherKeysTest has a real tracker and a CI job. */
 @Tag("slow")
@@ -50,6 +54,38 @@ class SearchPathsTest {
                         person.run("search", "blot").out()))
                 .allSatisfy(
                         out -> assertThat(out).contains("ben/docs/" + LONG_PATH).doesNotContain("no file"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_terminal_reads_a_glob_as_an_extension_and_a_pipe_needs_the_option(
+            boolean isEarlierTracker, @TempDir Path files) throws IOException {
+        if (isEarlierTracker) homes.tracker().features = EnumSet.complementOf(EnumSet.of(TrackerFeature.EXTENSION));
+        List<String> targets = new CopyOnWriteArrayList<>();
+        homes.tracker().intercept(request -> {
+            targets.add(request.getTarget());
+            return null;
+        });
+        List<String> names = List.of("cats.csv", "main.c");
+        homes.tracker().foundPaths = names.stream()
+                .map(name -> new FoundPaths.Item("ben", "src", 1, name, 2, true))
+                .toList();
+        for (String name : names)
+            anna.run("offer", Files.writeString(files.resolve(name), name).toString());
+
+        assertThat(List.of(
+                        person.run("search", "*.c").out(),
+                        anna.run("search", "--extension", ".C", "--paths").out()))
+                .allSatisfy(out ->
+                        assertThat(out).contains("anna", "ben/src/main.c").doesNotContain("cats"));
+        assertThat(targets.stream().anyMatch(target -> target.contains("extension=")))
+                .isEqualTo(!isEarlierTracker);
+
+        var piped = anna.run("search", "*.c");
+        assertThat(piped.out()).contains("cats.csv");
+        assertThat(piped.err()).contains("--extension c");
+        assertThat(person.run("search", "*.c", "*.h").status()).isEqualTo(2);
+        assertThat(anna.run("search", "--extension", "c,h").status()).isEqualTo(2);
     }
 
     @Test
