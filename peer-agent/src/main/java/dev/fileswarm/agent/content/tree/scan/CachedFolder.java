@@ -55,7 +55,11 @@ final class CachedFolder {
         int from = 0;
         for (int to = 0; to < size() && from < former.size(); ) {
             int order = TreePaths.compare(former.name(from), name(to));
-            if (order == 0) System.arraycopy(former.statuses, from * FIELDS, statuses, to * FIELDS, FIELDS);
+            if (order == 0) {
+                System.arraycopy(former.statuses, from * FIELDS, statuses, to * FIELDS, FIELDS);
+                Path target = former.linkTargets.get(name(to));
+                if (target != null) linkTargets.put(name(to), target);
+            }
             if (order <= 0) from++;
             if (order >= 0) to++;
         }

@@ -214,7 +214,7 @@ final class Listing implements FolderWalk.Visitor {
         lastFileNumber = draft.addFile(path, status.isExecutable(), sizeBytes, PLACEHOLDER);
         identities.put(lastFileNumber, status.identity());
         timestamps.note(status.identity());
-        incomplete.examine(path, location, sizeBytes);
+        if (options.screen().warnsOfUnfinishedFiles()) incomplete.examine(path, location, sizeBytes);
     }
 
     private void addLink(String path, Path location) throws IOException {

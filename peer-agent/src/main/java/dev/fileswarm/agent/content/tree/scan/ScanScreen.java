@@ -33,4 +33,9 @@ public interface ScanScreen {
     default @Nullable FolderCache cache() {
         return null;
     }
+
+    /** Whether the scan names the files that look unfinished. That opens many, and only a person reads the warning. */
+    default boolean warnsOfUnfinishedFiles() {
+        return true;
+    }
 }

@@ -2,20 +2,19 @@ package dev.fileswarm.agent.content.tree.staging;
 
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The use that one download makes of a {@link Spare}. The download calls the methods in their order here. */
 public final class FolderReuse {
     private final Spare spare;
     private final @Nullable Umask umask;
-    private SequencedMap<String, Long> wanted = Collections.emptySortedMap();
-    private Subtrees unchanged = Subtrees.NONE;
+    private final FolderDigests wanted = new FolderDigests();
+    private Subtrees untouched = Subtrees.NONE;
     private String permissions = "";
 
     /** @param umask for new folders; null for that of this process */
@@ -24,17 +23,22 @@ public final class FolderReuse {
         this.umask = umask;
     }
 
-    /** Returns the parts that the base has as they are wanted, unless a file was edited in place. */
-    Subtrees findUnchanged(Path base, FolderDigests digests) throws IOException {
-        wanted = digests.finish();
-        unchanged = spare.stampsOf(base).untouchedIn(base, wanted);
-        return unchanged;
+    /** Returns the parts of the base that are as they were made, unless a file was edited in place. */
+    Subtrees findUntouched(Path base) throws IOException {
+        FolderStamps stamps = spare.stampsOf(base);
+        untouched = stamps.untouchedIn(base, stamps.digests());
+        return untouched;
     }
 
-    /** Takes such parts from the spare into a root that has just been created, if a new folder would have the same rights. */
+    /** Takes the next entry of the new version, with the identity of the file that it is to link. */
+    void want(TreeEntry entry, @Nullable FileIdentity identity) {
+        wanted.add(entry, identity);
+    }
+
+    /** Moves wanted parts from the spare into a root that has just been created, if a new folder would have the same rights. */
     Subtrees moveInto(Path staged) throws IOException {
         permissions = Permissions.describe(staged) + (umask == null ? "" : " " + umask.bits());
-        return spare.moveInto(staged, unchanged, wanted, permissions);
+        return spare.moveInto(staged, untouched, wanted.finish(), permissions);
     }
 
     /** Records the folders of the complete tree, for later versions. */

@@ -56,7 +56,8 @@ public final class LinkPlan {
             throws IOException {
         Predicate<String> isForbidden = policy.forbiddenIn(index).or(policy.forbiddenIn(former.index()));
         LinkPlan plan = new LinkPlan(base, new KeptFiles(index, base, former), index.fileCount());
-        FolderDigests digests = new FolderDigests();
+        Subtrees untouched = reuse == null ? Subtrees.NONE : reuse.findUntouched(base);
+        BitSet doubtful = new BitSet();
         for (EntryPair pair : EntryPair.of(former.index().entries(), selected.entriesOf(index))) {
             FileIdentity identity = null;
             if (pair.former() instanceof TreeEntry.File before
@@ -65,12 +66,13 @@ public final class LinkPlan {
                     && !isForbidden.test(after.path())) {
                 identity = former.identities().get(before.number()).orElse(null);
                 if (identity != null) plan.keep(before, after, identity);
+                if (identity != null && !untouched.contains(after)) doubtful.set(after.number());
             }
-            if (reuse != null && pair.next() != null) digests.add(pair.any(), identity);
+            if (reuse != null && pair.next() != null) reuse.want(pair.any(), identity);
         }
-        Subtrees unchanged = reuse == null ? Subtrees.NONE : reuse.findUnchanged(base, digests);
+
         ParallelMap.run(
-                unchanged.excludedFrom(index.files(plan.kept.numbers()::get)),
+                index.files(doubtful::get),
                 file -> FileStatus.find(BodyRange.locate(index, base, file)),
                 (file, status) -> {
                     if (status.isEmpty() || !plan.isRecorded(file, status.get(), former)) plan.kept.remove(file);

@@ -204,7 +204,7 @@ final class VersionFiles implements AutoCloseable {
             if (!isUnwanted.test(entry)) return;
             unlocked.parentOf(path);
             if (entry instanceof TreeEntry.Folder) folders.push(path);
-            else Files.delete(path);
+            else if (!path.toFile().delete()) Files.delete(path); // costs another stat, but says why it fails
         });
         return folders;
     }
@@ -240,7 +240,7 @@ final class VersionFiles implements AutoCloseable {
     }
 
     private boolean isIntact(TreeEntry entry, DiskEntry found) throws IOException, InterruptedException {
-        return fits(entry, found) && found.hasContentOf(entry);
+        return fits(entry, found) && (!found.isFile() || found.hasContentOf(entry));
     }
 
     @Override

@@ -87,6 +87,11 @@ final class ChangeScreen implements ScanScreen {
     }
 
     @Override
+    public boolean warnsOfUnfinishedFiles() {
+        return readiness.isByHand();
+    }
+
+    @Override
     public Choice choose(String path, Path location, FileStatus status) throws IOException {
         TreeEntry.File former = advanceTo(path);
         if (mountTable.has(location)) mounts.add(location.toString());

@@ -53,6 +53,10 @@ final class Readiness {
         return urgency == Urgency.BY_HAND && incomplete.isMapped(location);
     }
 
+    boolean isByHand() {
+        return urgency == Urgency.BY_HAND || urgency == Urgency.FIRST;
+    }
+
     Urgency urgency() {
         return urgency;
     }

@@ -75,7 +75,7 @@ final class WatchedPush implements PushSupervisor {
         ChangeScreen found = Objects.requireNonNull(screen);
         ArtifactVersion version = report.version();
         List<Long> made = new ArrayList<>(former == null ? List.of() : former.made());
-        if (isByHand()) made.removeIf(number -> number == version.number());
+        if (readiness.isByHand()) made.removeIf(number -> number == version.number());
         else if (report.created()) made.add(version.number());
         return new WatchRecord(
                 WatchRecord.FORMAT,
@@ -95,7 +95,7 @@ final class WatchedPush implements PushSupervisor {
                         found.findings,
                         found.mounts),
                 made,
-                peak().filter(_ -> !isByHand())
+                peak().filter(_ -> !readiness.isByHand())
                         .map(peak -> peak.after(version, System.currentTimeMillis()))
                         .orElse(Peak.of(version)));
     }
@@ -121,13 +121,13 @@ final class WatchedPush implements PushSupervisor {
 
     @Override
     public TreeCopy.Watched kind() {
-        return isByHand() ? TreeCopy.Watched.BY_HAND : TreeCopy.Watched.BY_WATCH;
+        return readiness.isByHand() ? TreeCopy.Watched.BY_HAND : TreeCopy.Watched.BY_WATCH;
     }
 
     @Override
     public ScanOptions prepare(ScanOptions options, @Nullable Checkout checkout, StandIns standIns)
             throws AgentException {
-        if (checkout == null && !isByHand()) throw refusal("the home has lost the folder's record");
+        if (checkout == null && !readiness.isByHand()) throw refusal("the home has lost the folder's record");
         wasUpdated = former != null
                 && checkout != null
                 && !checkout.version()
@@ -146,7 +146,7 @@ final class WatchedPush implements PushSupervisor {
         isListed = true;
         List<String> warnings = new ArrayList<>(PushWarning.texts(all, Kind.COLLISION, Kind.MISSING_SHARDS));
         found.findings.addAll(warnings);
-        if (isByHand()) return;
+        if (readiness.isByHand()) return;
 
         if (scan.lateChanges().count() > 0 && readiness.urgency() == Readiness.Urgency.PATIENT)
             throw ScanException.changed(settings.folder());
@@ -190,16 +190,12 @@ final class WatchedPush implements PushSupervisor {
 
     @Override
     public void replacing(ArtifactVersion current) throws AgentException, IOException {
-        if (!isByHand()) new WatchGuard(parts, Objects.requireNonNull(former)).requireKnown(current);
+        if (!readiness.isByHand()) new WatchGuard(parts, Objects.requireNonNull(former)).requireKnown(current);
     }
 
     /** Empty after an update, since another writer has then chosen what is gone. */
     private Optional<Peak> peak() {
         return Optional.ofNullable(former).filter(_ -> !wasUpdated).map(WatchRecord::peak);
-    }
-
-    private boolean isByHand() {
-        return readiness.urgency() == Readiness.Urgency.BY_HAND || readiness.urgency() == Readiness.Urgency.FIRST;
     }
 
     private Set<String> accepted() {

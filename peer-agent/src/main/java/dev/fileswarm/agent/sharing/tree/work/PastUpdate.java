@@ -17,7 +17,7 @@ record PastUpdate(List<Part> parts, String base, List<Change> sample) {
 
     static final int MAX_SAMPLED = 32;
 
-    /** The content ids at a path; null where there is no file. */
+    /** A file's content ids before and after the update; null if it did not exist. */
     record Change(
             String path, @Nullable String before, @Nullable String after) {
         static Change of(EntryPair pair) {
