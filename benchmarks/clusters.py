@@ -54,6 +54,15 @@ def require_same(source: Path, copy: Path) -> None:
         fail(f"{copy} differs from {source}")
 
 
+def small_tree(tree: Path, files: int) -> Path:
+    """Writes files of up to 6 kB of text, 30 to a folder."""
+    for number in range(files):
+        parent = tree / f"{number // 1200}" / f"{number // 30}"
+        parent.mkdir(parents=True, exist_ok=True)
+        (parent / f"file-{number}.txt").write_text(os.urandom(100 + number * 997 % 2900).hex())
+    return tree
+
+
 def busy_ticks() -> tuple[int, int]:
     """The processors' busy and total ticks since boot."""
     ticks = [int(count) for count in Path("/proc/stat").read_text().split()[1:9]]

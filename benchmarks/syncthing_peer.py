@@ -22,6 +22,7 @@ API_PORT, API_KEY = 8384, "benchmark"
 # A folder's attributes, and its pull delay in seconds.
 FolderSettings = tuple[str, int]
 ON_REQUEST = ('rescanIntervalS="0" fsWatcherEnabled="false"', 0)
+QUICKEST = ('rescanIntervalS="3600" fsWatcherEnabled="true" fsWatcherDelayS="0.01"', 0)
 OPTIONS = {
     "listenAddress": "tcp://:22000",
     "globalAnnounceEnabled": "false",
