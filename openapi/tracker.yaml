@@ -7381,6 +7381,8 @@ paths:
           content:
             application/problem+json:
               examples:
+                listing-not-found:
+                  $ref: "#/components/examples/listing-not-found"
                 unknown-peer:
                   $ref: "#/components/examples/unknown-peer"
                 version-not-found:
@@ -7388,7 +7390,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`unknown-peer`: Peer not found. `version-not-found`: Version\
-            \ not found."
+            \ not found. `listing-not-found`: The version has no listing."
         "406":
           content:
             application/problem+json:
@@ -8874,7 +8876,7 @@ paths:
   /api/v1/missing-listings:
     get:
       description: "The tagged and previous versions without a listing, of one owner's\
-        \ artifacts that you may write."
+        \ artifacts that you may write. A tagged version with a copy counts as one."
       operationId: listMissingListings
       parameters:
       - description: Omit it for your own artifacts.
@@ -15841,16 +15843,23 @@ components:
       type: object
       additionalProperties: false
       properties:
+        copyOf:
+          type:
+          - string
+          - "null"
+          description: "Instead of `listing`: the tree id of a version with the same\
+            \ paths, whose listing is searched until this one is sent."
         listing:
-          type: string
-          description: "The packed listing, in base64url."
+          type:
+          - string
+          - "null"
+          description: "The packed listing, in base64url. Required without `copyOf`."
           pattern: "^[A-Za-z0-9_-]*={0,2}$"
         tree:
           type: string
           description: The version's tree id.
           pattern: "^(tree-([0-9a-f]{64}-[1-9][0-9]{0,15}|e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855-0))$"
       required:
-      - listing
       - tree
     Member:
       type: object

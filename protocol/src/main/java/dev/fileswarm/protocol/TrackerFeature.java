@@ -51,7 +51,9 @@ public enum TrackerFeature {
     /** Versions have listings, and their paths can be searched. */
     LISTINGS,
     /** Searches of offers and paths take {@code extension}. */
-    EXTENSION;
+    EXTENSION,
+    /** A version can take a copy of another version's listing, until it gets its own. */
+    LISTING_COPIES;
 
     /** What a tracker of this release lists. */
     public static final List<String> LISTED_NAMES =

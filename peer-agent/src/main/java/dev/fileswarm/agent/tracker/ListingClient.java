@@ -49,14 +49,19 @@ public final class ListingClient {
     }
 
     public void put(Missing wanted, byte[] packed) throws TrackerException {
+        put(wanted, "listing", Base64.getUrlEncoder().withoutPadding().encodeToString(packed));
+    }
+
+    /** Needs the feature {@code listing-copies}. The listing stays among the missing ones. */
+    public void putCopy(Missing wanted, String sourceTree) throws TrackerException {
+        put(wanted, "copyOf", sourceTree);
+    }
+
+    private void put(Missing wanted, String field, String value) throws TrackerException {
         tracker.send(
                 "PUT",
                 new Query("/listings/" + Query.segment(wanted.owner()) + "/" + Query.segment(wanted.name())),
-                Map.of(
-                        "tree",
-                        wanted.tree(),
-                        "listing",
-                        Base64.getUrlEncoder().withoutPadding().encodeToString(packed)));
+                Map.of("tree", wanted.tree(), field, value));
     }
 
     /** Returns the best matches, up to a limit. Empty if the tracker lacks the feature. */

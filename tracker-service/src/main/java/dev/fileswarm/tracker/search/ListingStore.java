@@ -33,8 +33,16 @@ class ListingStore implements StoreIndexes {
 
     private final MongoOperations mongo;
 
-    /** A stored listing without its bytes. */
-    record Head(String id, String digest, int packedBytes) {}
+    /**
+     * A stored listing without its bytes.
+     *
+     * @param isCopy whether it is that of another version, whose sizes may differ
+     */
+    record Head(String id, String digest, int packedBytes, boolean isCopy) {
+        boolean isOf(String tree) {
+            return id.substring(id.lastIndexOf('/') + 1).equals(tree);
+        }
+    }
 
     ListingStore(MongoOperations mongo) {
         this.mongo = mongo;
@@ -54,13 +62,14 @@ class ListingStore implements StoreIndexes {
         return List.of(StoreIndexes.on(LISTINGS, new Index("owner", Sort.Direction.ASC)));
     }
 
-    void put(TagVersion version, byte[] packed) {
+    void put(TagVersion version, byte[] packed, boolean isCopy) {
         Document listing = new Document("_id", idOf(version))
                 .append("owner", version.artifact().owner().lowerCase())
                 .append("name", version.artifact().name())
                 .append("digest", digestOf(packed))
                 .append("packedBytes", packed.length)
                 .append("packed", new Binary(packed));
+        if (isCopy) listing.append("copy", true);
         Upsert.run(() -> mongo.save(listing, LISTINGS));
     }
 
@@ -102,10 +111,13 @@ class ListingStore implements StoreIndexes {
     }
 
     private List<Head> heads(Query query) {
-        query.fields().include("digest", "packedBytes");
+        query.fields().include("digest", "packedBytes", "copy");
         return mongo.find(query, Document.class, LISTINGS).stream()
-                .map(found ->
-                        new Head(found.getString("_id"), found.getString("digest"), found.getInteger("packedBytes")))
+                .map(found -> new Head(
+                        found.getString("_id"),
+                        found.getString("digest"),
+                        found.getInteger("packedBytes"),
+                        found.getBoolean("copy", false)))
                 .toList();
     }
 

@@ -22,7 +22,9 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -59,13 +61,17 @@ class Listings {
         }
     }
 
-    void put(Caller caller, ArtifactId id, String tree, String encoded) {
+    /** Takes either the encoded listing, or the tree of the version whose listing is to be copied. */
+    void put(Caller caller, ArtifactId id, String tree, @Nullable String encoded, @Nullable String copyOf) {
+        if ((encoded == null) == (copyOf == null))
+            throw ProblemException.invalid("listing", "must be given, or else copyOf, but not both");
         access.requireWriter(caller, id);
         limits.take(
                 Rate.PUBLISHES_PER_PEER,
                 "listing " + caller.peer().orElseThrow().lowerCase());
-        byte[] packed = requireValid(encoded);
-        TagVersion version = prune(store.ofArtifact(id), tags.ofArtifacts(List.of(id))).stream()
+        List<ListingStore.Head> stored = store.ofArtifact(id);
+        byte[] packed = copyOf == null ? requireValid(Objects.requireNonNull(encoded)) : read(stored, copyOf);
+        TagVersion version = prune(stored, tags.ofArtifacts(List.of(id))).stream()
                 .filter(needed -> needed.tree().equals(tree))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
@@ -78,17 +84,31 @@ class Listings {
         }
         if (limits.admit(Quota.LISTING_BYTES_PER_PEER, id.owner().value(), packed.length, usedBytes) < packed.length)
             throw limits.exceeded(Quota.LISTING_BYTES_PER_PEER);
-        store.put(version, packed);
+        store.put(version, packed, /* isCopy= */ copyOf != null);
+    }
+
+    private byte[] read(List<ListingStore.Head> stored, String tree) {
+        return stored.stream()
+                .filter(head -> head.isOf(tree))
+                .findFirst()
+                .flatMap(store::read)
+                .orElseThrow(() -> new ProblemException(
+                        ErrorCode.LISTING_NOT_FOUND, "The tree in copyOf has no listing. Send the listing itself."));
     }
 
     /** The listings that the caller could add to an owner's artifacts. */
     Page<Missing> missing(Caller caller, @Nullable PeerName owner, @Nullable String after, int limit) {
         String previous = Objects.requireNonNullElse(Cursor.MISSING_LISTINGS.key(after), "");
         List<PeerName> owners = owner == null ? caller.peer().stream().toList() : List.of(owner);
-        List<TagVersion> wanted = targets.currentAndPrevious(tags.ofOwners(owners));
-        Set<String> stored = store.of(wanted).keySet();
+        List<CurrentTag> current = tags.ofOwners(owners);
+        List<TagVersion> wanted = targets.currentAndPrevious(current);
+        Map<String, ListingStore.Head> stored = new HashMap<>(store.of(wanted));
+        if (stored.values().stream().anyMatch(ListingStore.Head::isCopy)) {
+            for (TagVersion searched : targets.current(current))
+                stored.computeIfPresent(ListingStore.idOf(searched), (_, head) -> head.isCopy() ? null : head);
+        }
         List<Missing> missing = wanted.stream()
-                .filter(version -> !stored.contains(ListingStore.idOf(version)))
+                .filter(version -> !stored.containsKey(ListingStore.idOf(version)))
                 .filter(version -> caller.is(version.artifact().owner()) || access.mayWrite(caller, version.artifact()))
                 .map(version -> new Missing(
                         version.artifact().owner().value(), version.artifact().name(), version.tree()))

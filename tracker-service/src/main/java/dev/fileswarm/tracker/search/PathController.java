@@ -52,8 +52,14 @@ class PathController {
             @Schema(description = "The version's tree id.") @NotNull
             String tree,
 
-            @Schema(description = "The packed listing, in base64url.") @NotNull
-            String listing) {}
+            @Schema(description = "The packed listing, in base64url. Required without `copyOf`.") @Nullable
+            String listing,
+
+            @Schema(
+                    description =
+                            "Instead of `listing`: the tree id of a version with the same paths, whose listing is searched until this one is sent.")
+            @Nullable
+            String copyOf) {}
 
     @Operation(
             operationId = "searchPaths",
@@ -130,7 +136,13 @@ class PathController {
             summary = "Send the listing of a version",
             description = "For the owner and its writers. It replaces an earlier listing of the same tree."
                     + " docs/internals/search.md specifies the format and its limits.")
-    @Fails({ErrorCode.VERSION_NOT_FOUND, ErrorCode.NOT_ALLOWED, ErrorCode.NO_KEY, ErrorCode.UNKNOWN_PEER})
+    @Fails({
+        ErrorCode.VERSION_NOT_FOUND,
+        ErrorCode.LISTING_NOT_FOUND,
+        ErrorCode.NOT_ALLOWED,
+        ErrorCode.NO_KEY,
+        ErrorCode.UNKNOWN_PEER
+    })
     @PutMapping("/listings/{owner}/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void put(
@@ -138,14 +150,15 @@ class PathController {
             @PathVariable String name,
             @Valid @RequestBody ListingRequest request,
             Caller caller) {
-        listings.put(caller, new ArtifactId(owner, name), request.tree(), request.listing());
+        listings.put(caller, new ArtifactId(owner, name), request.tree(), request.listing(), request.copyOf());
     }
 
     @Operation(
             operationId = "listMissingListings",
             summary = "List the listings that you could send",
             description =
-                    "The tagged and previous versions without a listing, of one owner's artifacts that you may write.")
+                    "The tagged and previous versions without a listing, of one owner's artifacts that you may write."
+                            + " A tagged version with a copy counts as one.")
     @GetMapping("/missing-listings")
     Page<Listings.Missing> missing(
             @Parameter(description = "Omit it for your own artifacts.") @RequestParam(required = false) @Nullable

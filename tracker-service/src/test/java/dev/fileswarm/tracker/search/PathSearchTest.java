@@ -73,6 +73,32 @@ public class PathSearchTest {
     }
 
     @Test
+    void a_copied_listing_is_searched_and_stays_missing_while_its_version_is_tagged() {
+        TestVersion first = push("docs", 1, "a");
+        TestVersion second = TestVersion.of(ann, "docs", 2);
+        second.publish().is(201);
+        String route = "/api/v1/listings/" + ann.name() + "/docs";
+        ann.api().send("PUT", route, Api.body("tree", second.tree())).is(400).names("listing");
+        ann.api()
+                .send("PUT", route, Api.body("tree", second.tree(), "copyOf", second.tree()))
+                .is(404);
+        ben.api()
+                .send("PUT", route, Api.body("tree", second.tree(), "copyOf", first.tree()))
+                .is(403);
+
+        ann.api()
+                .send("PUT", route, Api.body("tree", second.tree(), "copyOf", first.tree()))
+                .is(204);
+        assertThat(found(ben.api(), "q=a")).containsExactly("a");
+        assertThat(ann.api().items(missing(), 10))
+                .map(item -> item.path("tree").asString())
+                .containsExactly(second.tree());
+
+        push("docs", 3, "b");
+        assertThat(ann.api().items(missing(), 10)).isEmpty();
+    }
+
+    @Test
     void an_extension_selects_the_same_paths_and_offers() {
         String[] names = {"MAIN.C", "a.c++", "a.c.txt", "a.tar.gz", "a.tar_gz", "c", "cats.csv", "util.c"};
         push("docs", 1, Stream.of(names).map(name -> "src.c/" + name).toArray(String[]::new));

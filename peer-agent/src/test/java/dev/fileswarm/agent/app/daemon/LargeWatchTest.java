@@ -9,10 +9,16 @@ import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
+import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import mockwebserver3.MockResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +47,22 @@ class LargeWatchTest extends WatchFixture {
             }
             awaitTreeOfFullScan();
         }
+    }
+
+    @Test
+    void an_edit_copies_the_former_listing_and_a_new_file_sends_its_own() throws Exception {
+        List<String> sent = recordListings();
+        agents.agent("anna").finishListings();
+        assertThat(sent).containsExactly("own");
+
+        write("padding/f1", "edited");
+        await().untilAsserted(() -> assertThat(sent).containsExactly("own", "copy"));
+        write("padding/new", "added");
+        await().untilAsserted(() -> assertThat(sent).containsExactly("own", "copy", "own"));
+        write("padding/f1", "edited again");
+        await().untilAsserted(() -> assertThat(sent).containsExactly("own", "copy", "own", "copy"));
+        agents.agent("anna").finishListings();
+        assertThat(sent).containsExactly("own", "copy", "own", "copy", "own");
     }
 
     @Test
@@ -74,6 +96,32 @@ class LargeWatchTest extends WatchFixture {
         writers.getFirst().waitFor();
         awaitVersion(2, WatchStatus.State.CURRENT);
         assertThat(download(DOCS).resolve("padding/f0")).hasContent("half!");
+    }
+
+    /** Makes the tracker ask for the listing of the tag until it has that version's own. */
+    private List<String> recordListings() {
+        List<String> sent = new CopyOnWriteArrayList<>();
+        List<String> ownListings = new CopyOnWriteArrayList<>();
+        agents.tracker.intercept(request -> {
+            if (request.getTarget().contains("/listings/")) {
+                String body = request.getBody().utf8();
+                if (!body.contains("copyOf")) ownListings.add(body);
+                sent.add(body.contains("copyOf") ? "copy" : "own");
+                return new MockResponse.Builder().code(204).build();
+            }
+            if (!request.getTarget().contains("/missing-listings")) return null;
+            String tree = agents.tracker
+                    .artifacts
+                    .lastMove("anna", "docs", "latest")
+                    .version()
+                    .tree();
+            if (ownListings.stream().anyMatch(body -> body.contains(tree))) return null;
+            Map<String, Object> page =
+                    new HashMap<>(Map.of("items", List.of(Map.of("owner", "anna", "name", "docs", "tree", tree))));
+            page.put("next", null);
+            return FakeTracker.json(200, "application/json", page);
+        });
+        return sent;
     }
 
     private void awaitTreeOfFullScan() throws Exception {

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.base.time.Timers;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.tracker.ListingClient;
@@ -52,6 +54,9 @@ public final class ListingSender implements AutoCloseable {
     private static final Duration AFTER_REFUSAL = Duration.ofHours(1);
     private static final Duration LONGEST_FINISH = Duration.ofSeconds(30);
 
+    /** A smaller listing is sent in a few milliseconds. */
+    private static final int MIN_PACED_FILES = 1_000;
+
     private final SharedTrees trees;
     private final TrackerClient tracker;
     private final ListingClient client;
@@ -61,6 +66,7 @@ public final class ListingSender implements AutoCloseable {
 
     // Only the timers' thread uses these.
     private final Map<Missing, Refusal> refusals = new HashMap<>();
+    private final ListingPace pace = new ListingPace();
     private Timers.Timer nextRound = () -> {};
 
     private record Refusal(String warning, Instant retryAt) {}
@@ -83,6 +89,7 @@ public final class ListingSender implements AutoCloseable {
     /** Sends what is missing now, for an agent that will not start again. Returns warnings about what stays unsearchable. */
     public List<String> finish() throws InterruptedException {
         FutureTask<List<String>> last = new FutureTask<>(() -> {
+            pace.endIntervals();
             sendMissing();
             return refusals.values().stream().map(Refusal::warning).toList();
         });
@@ -99,8 +106,13 @@ public final class ListingSender implements AutoCloseable {
         nextRound.cancel();
         Duration pause = AT_REST;
         try {
-            if (isOnline.getAsBoolean()) sendMissing();
-            else pause = WHILE_OFFLINE;
+            if (isOnline.getAsBoolean()) {
+                Instant start = Instant.now(); // a copy may become due during the round
+                sendMissing();
+                pause = pace.untilDue(start).orElse(AT_REST);
+            } else {
+                pause = WHILE_OFFLINE;
+            }
         } catch (TrackerException e) {
             log.debug("cannot send listings: {}", e.toString());
             pause = AFTER_FAILURE;
@@ -125,8 +137,33 @@ public final class ListingSender implements AutoCloseable {
         for (PeerName owner : pushed.keySet().stream().map(Missing::owner).collect(Collectors.toSet())) {
             for (Missing wanted : client.missing(owner)) {
                 SharedTree tree = pushed.get(wanted);
-                if (tree != null) send(wanted, tree);
+                if (tree != null && !makeDoWithCopy(wanted, tree, pushed)) send(wanted, tree);
             }
+        }
+    }
+
+    /** A watch's save that only edits files leaves the paths as they are, so a search can use the former listing for a while. */
+    private boolean makeDoWithCopy(Missing wanted, SharedTree tree, Map<Missing, SharedTree> pushed)
+            throws TrackerException {
+        if (tree.copy().watched() != TreeCopy.Watched.BY_WATCH || !tracker.supports(TrackerFeature.LISTING_COPIES))
+            return false;
+        SharedTree source =
+                pace.sourceFor(wanted, Instant.now()).map(pushed::get).orElse(null);
+        if (source == null) return false;
+        if (pace.hasCopy(wanted)) return true;
+        try (TreeIndex index = indexOf(tree);
+                TreeIndex former = indexOf(source)) {
+            if (index.fileCount() < MIN_PACED_FILES) return false;
+            for (EntryPair change : index.changesSince(former)) {
+                if (change.former() instanceof TreeEntry.File != change.next() instanceof TreeEntry.File) return false;
+            }
+            client.putCopy(wanted, source.copy().tree());
+            pace.copied(wanted);
+            return true;
+        } catch (IOException | UncheckedIOException e) {
+            // The former version may have been pruned meanwhile.
+            log.debug("cannot copy a listing to {}: {}", tree.copy().reference(), e.toString());
+            return false;
         }
     }
 
@@ -135,6 +172,7 @@ public final class ListingSender implements AutoCloseable {
         if (refusal != null && Instant.now().isBefore(refusal.retryAt())) return;
         try {
             client.put(wanted, pack(tree));
+            pace.sent(wanted, Instant.now());
             refusals.remove(wanted);
         } catch (InvalidListingException e) {
             refused(wanted, tree, "its listing " + e.getMessage() + "; push it in parts");
@@ -162,8 +200,12 @@ public final class ListingSender implements AutoCloseable {
             notices.accept(new Notice.Note(warning, List.of(), /* needsAttention= */ true));
     }
 
+    private static TreeIndex indexOf(SharedTree tree) throws IOException {
+        return TreeIndex.open(tree.folder().metadata().index());
+    }
+
     private static byte[] pack(SharedTree tree) throws IOException {
-        try (TreeIndex index = TreeIndex.open(tree.folder().metadata().index())) {
+        try (TreeIndex index = indexOf(tree)) {
             return ListingFormat.pack(StreamSupport.stream(index.files().spliterator(), false)
                     .map(file -> new ListedFile(file.path(), file.sizeBytes()))
                     .iterator());

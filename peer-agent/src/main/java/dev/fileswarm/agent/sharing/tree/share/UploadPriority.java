@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /** Lets the first downloads of a large tree go ahead of filling its cache, which reads every small file again. Thread-safe. */
 final class UploadPriority {
-    /** Uploads count as running for so long after a read.  */
+    /** Uploads count as running for so long after a read. */
     static final Duration IDLE_AFTER = Duration.ofSeconds(1);
 
     /** Until the cache is full, an edit can make the version incomplete. */
