@@ -1,14 +1,10 @@
 package dev.fileswarm.agent.content.tree;
 
 import dev.fileswarm.agent.content.tree.IndexReader.Position;
-import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,37 +17,7 @@ record IndexOutline(
         Checkpoints checkpoints, BitSet packEnds, @Nullable List<TreeEntry.File> largeFiles) {
     static final int MAX_LARGE_FILES = 1_000;
 
-    /** A push or an update opens the former and the next index several times each, and a push has a draft too. */
-    private static final int MAX_RECENT = 3;
-
-    /** By the SHA-256 of the index, which is much cheaper than a validation. Guarded by itself. */
-    private static final SequencedMap<Digest, IndexOutline> RECENT = new LinkedHashMap<>();
-
-    /** Validates an index, unless the same bytes have recently been found valid. */
-    static IndexOutline of(PositionalFile file, IndexHeader header) throws IOException {
-        Digest key = hash(file);
-        IndexOutline outline;
-        synchronized (RECENT) {
-            outline = RECENT.get(key);
-        }
-        if (outline == null) outline = validate(file, header);
-        synchronized (RECENT) {
-            RECENT.putLast(key, outline);
-            if (RECENT.size() > MAX_RECENT) RECENT.pollFirstEntry();
-        }
-        return outline;
-    }
-
-    private static Digest hash(PositionalFile file) throws IOException {
-        MessageDigest sha256 = Digest.newSha256();
-        byte[] buffer = new byte[TreeIndex.STREAM_BUFFER_BYTES];
-        long sizeBytes = file.sizeBytes();
-        for (long offset = 0; offset < sizeBytes; offset += buffer.length)
-            sha256.update(buffer, 0, file.read(offset, buffer));
-        return Digest.of(sha256.digest());
-    }
-
-    private static IndexOutline validate(PositionalFile file, IndexHeader header) throws IOException {
+    static IndexOutline validate(PositionalFile file, IndexHeader header) throws IOException {
         Checkpoints checkpoints = new Checkpoints();
         BitSet packEnds = new BitSet();
         IndexReader reader = new IndexReader(file, header, Position.START, TreeIndex.STREAM_BUFFER_BYTES, null);

@@ -1,9 +1,5 @@
 package dev.fileswarm.agent.content.tree;
 
-import dev.fileswarm.protocol.content.Digest;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,17 +19,16 @@ final class NameCollisions {
     private final boolean byCase;
     private final boolean byNormalization;
     private final long[] fingerprints;
-    private final MessageDigest sha256 = Digest.newSha256();
 
-    /** Keeps a hostile index from choosing its slots in the table. */
-    private final byte[] salt = new byte[Long.BYTES];
+    // Secret, so that a hostile index cannot choose its slots in the table.
+    private final long seed = ThreadLocalRandom.current().nextLong();
+    private final long multiplier = ThreadLocalRandom.current().nextLong() | Long.MIN_VALUE | 1;
 
     NameCollisions(TreeIndex index, boolean byCase, boolean byNormalization) {
         this.index = index;
         this.byCase = byCase;
         this.byNormalization = byNormalization;
         this.fingerprints = new long[index.entryCount() + index.entryCount() / 2 + 1];
-        ThreadLocalRandom.current().nextBytes(salt);
     }
 
     List<NameCollision> find(int limit) {
@@ -71,9 +66,12 @@ final class NameCollisions {
     }
 
     private long fingerprint(String path) {
-        sha256.update(salt);
-        long hash = ByteBuffer.wrap(sha256.digest(key(path).getBytes(StandardCharsets.UTF_8)))
-                .getLong();
+        String key = key(path);
+        long hash = seed;
+        for (int at = 0; at < key.length(); at++) {
+            long mixed = hash ^ key.charAt(at);
+            hash = (mixed * multiplier) ^ Math.unsignedMultiplyHigh(mixed, multiplier);
+        }
         return hash == FREE ? 1 : hash;
     }
 

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.content.tree;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.content.tree.IndexReader.Position;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -37,13 +38,13 @@ public final class TreeIndex implements AutoCloseable {
     /** Null unless this is a view. */
     private final @Nullable Subtree subtree;
 
-    private TreeIndex(PositionalFile file) throws IOException {
+    private TreeIndex(Path path, PositionalFile file) throws IOException {
         TreeLimits.requireIndexSize(file.sizeBytes());
         byte[] headerBytes = new byte[IndexHeader.BYTES];
         file.read(0, headerBytes);
         this.file = file;
         this.header = IndexHeader.decode(headerBytes);
-        this.outline = IndexOutline.of(file, header);
+        this.outline = RecentOutlines.SHARED.of(path, file, header);
         this.subtree = null;
         if (header.isSingleFile()) validateSingleFile();
     }
@@ -63,7 +64,7 @@ public final class TreeIndex implements AutoCloseable {
     public static TreeIndex open(Path file) throws IOException {
         PositionalFile opened = PositionalFile.openReadOnly(file);
         try {
-            return new TreeIndex(opened);
+            return new TreeIndex(file, opened);
         } catch (IOException | RuntimeException e) {
             opened.close();
             throw e;
@@ -352,6 +353,12 @@ public final class TreeIndex implements AutoCloseable {
     public List<NameCollision> collisions(boolean byCase, boolean byNormalization, int limit) {
         if (!byCase && !byNormalization) return List.of();
         return new NameCollisions(this, byCase, byNormalization).find(limit);
+    }
+
+    /** Writes a copy of this draft that has the real hashes. The cursor has one for each file, empty ones included. */
+    public void writeCompleted(Path index, BlockHashFile.Cursor fileRoots, Digest bodyRoot)
+            throws IOException, InterruptedException {
+        new DraftCompletion(file, header, outline).write(index, fileRoots, bodyRoot);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -67,10 +69,46 @@ class TreeIndexTest {
         }
     }
 
-    @Test
-    void an_index_that_was_valid_is_validated_again_once_its_bytes_differ() throws Exception {
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void a_completed_draft_has_the_bytes_and_the_outline_of_the_index(long seed) throws Exception {
+        TestTree tree = TestTree.random(seed).file("zz-large", "x".repeat(1 << 20));
+        Path draftFile = folder.resolve("draft");
+        Path completed = folder.resolve("completed");
+        try (TreeIndex index = tree.open(folder);
+                BlockHashFile roots = BlockHashFile.open(folder.resolve("roots"))) {
+            try (IndexWriter draft = new IndexWriter(draftFile, false)) {
+                for (TreeEntry entry : index.entries()) {
+                    if (entry instanceof TreeEntry.File file) {
+                        draft.addFile(file.path(), file.isExecutable(), file.sizeBytes(), MerkleTree.emptyRoot());
+                        roots.write(file.number(), file.content().root().toBytes());
+                    } else {
+                        draft.add(entry);
+                    }
+                }
+                draft.finish(MerkleTree.emptyRoot());
+            }
+            try (TreeIndex draft = TreeIndex.open(draftFile)) {
+                draft.writeCompleted(completed, roots.cursor(), index.body().root());
+            }
+            assertThat(completed).hasBinaryContent(tree.indexBytes());
+            try (TreeIndex reopened = TreeIndex.open(completed)) {
+                assertThat(list(reopened.largeFiles())).isNotEmpty().isEqualTo(list(index.largeFiles()));
+                assertThat(list(reopened.entries())).isEqualTo(list(index.entries()));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_index_that_was_valid_is_validated_again_once_its_bytes_differ(boolean isSettled) throws Exception {
         byte[] valid = new TestTree().file("name", "x").indexBytes();
         Path file = Files.write(folder.resolve("index"), valid);
+        if (isSettled) {
+            TimestampGuard timestamps = new TimestampGuard();
+            timestamps.note(FileIdentity.of(file));
+            await().until(() -> timestamps.isSettledAt(Instant.now()));
+        }
         TreeIndex.open(file).close();
 
         Files.writeString(

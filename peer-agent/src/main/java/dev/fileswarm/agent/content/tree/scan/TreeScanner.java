@@ -4,14 +4,12 @@ import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
-import dev.fileswarm.agent.content.tree.IndexWriter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.cuts.CutListWriter;
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -157,7 +155,8 @@ public final class TreeScanner {
                 ContentId cutList = cuts == null ? null : cuts.finish(draft).orElse(null);
                 Manifest manifest = blockHashes.computeManifest(draft.body().layout(), progress.as("indexing"));
 
-                writeIndex(draft, fileRoots, manifest.content().root());
+                draft.writeCompleted(
+                        into.index(), fileRoots.cursor(), manifest.content().root());
                 if (previous == null || snapshot != null || listing.secondLook().isNeeded(draft, bytesRead)) {
                     files.requireUnchanged(draft.files());
                     summary = summary.withLateChanges(listing.lateChanges().find(draft));
@@ -166,20 +165,6 @@ public final class TreeScanner {
                 }
                 return new ScanResult(TreeId.of(into.index()), manifest, cutList, bytesRead, summary);
             }
-        }
-    }
-
-    private void writeIndex(TreeIndex draft, BlockHashFile fileRoots, Digest bodyRoot)
-            throws IOException, InterruptedException {
-        try (IndexWriter index = new IndexWriter(into.index(), draft.isSingleFile())) {
-            BlockHashFile.Cursor roots = fileRoots.cursor();
-            for (TreeEntry entry : draft.entries()) {
-                if (Thread.interrupted()) throw new InterruptedException("writing " + into.index());
-                if (entry instanceof TreeEntry.File file)
-                    index.addFile(file.path(), file.isExecutable(), file.sizeBytes(), roots.next());
-                else index.add(entry);
-            }
-            index.finish(bodyRoot);
         }
     }
 
