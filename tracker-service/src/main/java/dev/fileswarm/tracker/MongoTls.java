@@ -1,11 +1,14 @@
 package dev.fileswarm.tracker;
 
 import com.mongodb.ConnectionString;
+import dev.fileswarm.protocol.signing.Certificates;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509TrustManager;
@@ -70,9 +72,9 @@ final class MongoTls {
     /** The variable only adds to Java's authorities, because it is often set for other programs. */
     private List<X509Certificate> authorities(String extraCaFile) {
         String caFile = options.get(CA_FILE);
-        if (caFile != null) return read(CA_FILE, caFile, PemContent::getCertificates);
+        if (caFile != null) return read(CA_FILE, caFile, Certificates::authorities);
         List<X509Certificate> authorities = new ArrayList<>(defaultAuthorities());
-        if (!extraCaFile.isEmpty()) authorities.addAll(read(CA_VARIABLE, extraCaFile, PemContent::getCertificates));
+        if (!extraCaFile.isEmpty()) authorities.addAll(read(CA_VARIABLE, extraCaFile, Certificates::authorities));
         return authorities;
     }
 
@@ -94,16 +96,21 @@ final class MongoTls {
                 null);
     }
 
-    private PemSslStore certificateWithKey(PemContent pem) {
+    private PemSslStore certificateWithKey(byte[] file) {
+        PemContent pem = PemContent.of(new String(file, StandardCharsets.UTF_8));
         return PemSslStore.of(pem.getCertificates(), pem.getPrivateKey(options.get(KEY_PASSWORD)));
     }
 
-    private static <T> T read(String setting, String file, Function<PemContent, T> parser) {
+    private interface Parser<T> {
+        T parse(byte[] file) throws CertificateException;
+    }
+
+    private static <T> T read(String setting, String file, Parser<T> parser) {
         try {
-            return parser.apply(PemContent.load(Path.of(file)));
+            return parser.parse(Files.readAllBytes(Path.of(file)));
         } catch (IOException e) {
             throw StartFailure.wrong("cannot read " + setting + " " + file + ": " + StartFailures.reason(e));
-        } catch (IllegalStateException | IllegalArgumentException e) {
+        } catch (CertificateException | IllegalStateException | IllegalArgumentException e) {
             throw StartFailure.wrong(
                     "cannot use " + setting + " " + file + " as a PEM file: " + StartFailures.firstLine(e));
         }

@@ -1,13 +1,12 @@
 package dev.fileswarm.tracker;
 
 import dev.fileswarm.protocol.TrackerFile;
-import java.io.ByteArrayInputStream;
+import dev.fileswarm.protocol.signing.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 
@@ -46,9 +45,8 @@ record ServerCertificate(Path certificate, Path privateKey, byte[] fingerprint) 
 
     private static byte[] fingerprintOf(Path certificate) {
         try {
-            byte[] pem = Files.readAllBytes(certificate);
-            X509Certificate first = (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
+            X509Certificate first =
+                    Certificates.chain(Files.readAllBytes(certificate)).getFirst();
             return MessageDigest.getInstance("SHA-256")
                     .digest(first.getPublicKey().getEncoded());
         } catch (GeneralSecurityException | IOException e) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -126,5 +128,19 @@ class MongoUriTest {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    @Test
+    void certificates_are_found_beside_a_key_and_trust_settings() throws IOException {
+        SelfSignedCertificate made = SelfSignedCertificate.make();
+        HexFormat hex = HexFormat.of();
+        byte[] encoded = Base64.getMimeDecoder().decode(made.certificatePem().replaceAll("-----[A-Z ]+-----", ""));
+        String withAlias = Base64.getMimeEncoder().encodeToString(hex.parseHex(hex.formatHex(encoded) + "30030c0161"));
+        Path pem = Files.writeString(
+                folder.resolve("all.pem"),
+                made.privateKeyPem() + "-----BEGIN TRUSTED CERTIFICATE-----\n" + withAlias
+                        + "\n-----END TRUSTED CERTIFICATE-----\n");
+
+        assertThat(withQuery("tlsCAFile=" + pem.toUri().getRawPath()).tls()).isPresent();
     }
 }

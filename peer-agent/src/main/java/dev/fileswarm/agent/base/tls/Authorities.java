@@ -1,6 +1,6 @@
 package dev.fileswarm.agent.base.tls;
 
-import java.io.BufferedInputStream;
+import dev.fileswarm.protocol.signing.Certificates;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +10,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -81,11 +80,8 @@ public record Authorities(SSLSocketFactory sockets, X509TrustManager manager) {
     }
 
     private static List<Certificate> read(String file) throws IOException, CertificateException {
-        try (InputStream in = new BufferedInputStream(new FileInputStream(file))) {
-            List<Certificate> found =
-                    List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
-            if (found.isEmpty()) throw new CertificateException(file + " has none");
-            return found;
+        try (InputStream in = new FileInputStream(file)) {
+            return List.copyOf(Certificates.authorities(in.readAllBytes()));
         }
     }
 

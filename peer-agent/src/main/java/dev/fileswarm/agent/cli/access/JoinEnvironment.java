@@ -10,15 +10,14 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.CertificatePin;
 import dev.fileswarm.agent.tracker.http.JoinLink;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.protocol.signing.Certificates;
 import dev.fileswarm.protocol.signing.JoinSecret;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -70,8 +69,8 @@ public record JoinEnvironment(Surroundings surroundings) {
         if (!address.secure())
             throw CommandFailure.usage(CERTIFICATE_FILE + " needs HTTPS", "begin " + LINK + " with https://");
         try {
-            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(read(CERTIFICATE_FILE)));
+            X509Certificate certificate =
+                    Certificates.chain(read(CERTIFICATE_FILE)).getFirst();
             return Optional.of(
                     new TrackerAddress(true, address.host(), address.port(), CertificatePin.of(certificate)));
         } catch (CertificateException e) {

@@ -2,7 +2,7 @@ package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import java.io.ByteArrayInputStream;
+import dev.fileswarm.protocol.signing.Certificates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +17,6 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
@@ -59,19 +58,12 @@ public record TlsFiles(Path certificate, Path key) {
     }
 
     private Certificate[] readChain() throws AgentException {
-        Certificate[] chain;
         try {
-            chain = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(read(certificate)))
-                    .toArray(Certificate[]::new);
+            return Certificates.chain(read(certificate)).toArray(Certificate[]::new);
         } catch (CertificateException e) {
-            chain = new Certificate[0];
-        }
-        if (chain.length == 0)
             throw unusable(
-                    certificate + " is not a certificate",
-                    "give a PEM file that holds only certificates, the server's first");
-        return chain;
+                    certificate + " is not a certificate", "give a PEM file of certificates, the server's first");
+        }
     }
 
     private byte[] readKey() throws AgentException {

@@ -268,6 +268,9 @@ class GatewayAccessTest {
                 .hasMessageContaining("is not an unencrypted PKCS #8 key");
         assertThat(failureOf(() -> withTls(key, key))).hasMessageContaining("is not a certificate");
         assertThat(failureOf(() -> withTls(folder.resolve("missing"), key))).hasMessageContaining("no such file");
+        Path both =
+                Files.writeString(folder.resolve("both.pem"), Files.readString(key) + Files.readString(certificate));
+        withTls(both, both).close();
         try (TestGateway gateway = withTls(certificate, key);
                 HttpClient client = HttpClient.newBuilder().sslContext(trusting).build()) {
             assertThat(gateway.address.url()).startsWith("https://");
