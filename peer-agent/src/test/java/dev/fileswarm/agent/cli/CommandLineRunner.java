@@ -120,7 +120,7 @@ public final class CommandLineRunner {
         }
     }
 
-    private int execute(Surroundings surroundings, List<String> arguments) {
+    public int execute(Surroundings surroundings, List<String> arguments) {
         Path socket = new Home(home(), null).file(HomeFile.AGENT_SOCKET);
         boolean namesHome = environment.containsKey("FILESWARM_HOME")
                 || arguments.stream().anyMatch(word -> word.matches("--(home|as)(=.*)?"));

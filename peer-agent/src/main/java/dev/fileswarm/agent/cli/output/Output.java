@@ -23,13 +23,13 @@ public final class Output {
     private final boolean json;
     private final boolean quiet;
     private final boolean isForPerson;
-    private final boolean progress;
     private final AdviceRenderer renderer;
     private final Screen outScreen;
     private final Screen errScreen;
     private final ProgressLine progressLine;
     private final ProgressLog progressLog;
     private final StepMeter meter;
+    private volatile boolean progress;
 
     private Output(Surroundings surroundings, GlobalOptions options, LongSupplier nanos) {
         boolean isChatty = !options.json && !options.quiet;
@@ -161,6 +161,12 @@ public final class Output {
         } else {
             logProgress(text);
         }
+    }
+
+    /** Erases the progress and draws no more, because other text appears on the terminal from now on. */
+    public synchronized void stopDrawing() {
+        progressLine.eraseIfDrawn();
+        progress = false;
     }
 
     /** Prints the text as a note if the task has gone long without one. */

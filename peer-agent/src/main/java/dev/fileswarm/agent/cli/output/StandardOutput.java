@@ -13,11 +13,13 @@ import java.io.PrintStream;
  */
 public final class StandardOutput extends OutputStream {
     private final PrintStream out;
+    private final Runnable beforeFirstByte;
     private long writtenBytes;
     private long sentBytes; // since the file's beginning
 
-    public StandardOutput(PrintStream out) {
+    public StandardOutput(PrintStream out, Runnable beforeFirstByte) {
         this.out = out;
+        this.beforeFirstByte = beforeFirstByte;
     }
 
     /** What is sent from now on is the same file from its first byte. */
@@ -35,6 +37,7 @@ public final class StandardOutput extends OutputStream {
         int known = (int) Math.min(length, writtenBytes - sentBytes);
         sentBytes += length;
         if (known == length) return;
+        if (writtenBytes == 0) beforeFirstByte.run();
         out.write(bytes, offset + known, length - known);
         requireWritten();
         writtenBytes = sentBytes;

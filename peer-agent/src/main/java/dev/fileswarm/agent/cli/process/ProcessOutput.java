@@ -62,7 +62,12 @@ public final class ProcessOutput extends PrintStream {
      * that come in the user's language, but a pipe fails for no other reason.
      */
     public static boolean isReaderGone(PrintStream stream) {
-        return stream.checkError() && stream instanceof ProcessOutput output && output.isRead.getAsBoolean();
+        return stream.checkError() && isPipe(stream);
+    }
+
+    /** Whether the stream leads to another program. */
+    public static boolean isPipe(PrintStream stream) {
+        return stream instanceof ProcessOutput output && output.isRead.getAsBoolean();
     }
 
     /** Whether what is written goes to another program, and not to a disk or a terminal. */

@@ -28,7 +28,7 @@ class StandardOutputTest {
     @Test
     void bytes_pass_as_they_are() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (StandardOutput output = new StandardOutput(new PrintStream(out, true))) {
+        try (StandardOutput output = new StandardOutput(new PrintStream(out, true), () -> {})) {
             output.write(new byte[] {1, 2, 3, 4}, 1, 2);
             output.write(9);
         }
@@ -39,7 +39,7 @@ class StandardOutputTest {
     void a_full_disk_behind_stdout_is_told() throws IOException {
         assumeTrue(Files.exists(FULL), "needs /dev/full");
         try (PrintStream full = new PrintStream(new FileOutputStream(FULL.toFile()), true)) {
-            StandardOutput output = new StandardOutput(full);
+            StandardOutput output = new StandardOutput(full, () -> {});
             assertThatThrownBy(() -> output.write(new byte[16], 0, 16)).isInstanceOf(IOException.class);
         }
     }
@@ -54,7 +54,8 @@ class StandardOutputTest {
             int status = CommandLineRunner.PROGRAM.run(
                     surroundings.with(unread, new PrintStream(err, true), surroundings.answers()), List.of("help"));
             assertThat(status).isEqualTo(128 + 13);
-            assertThatThrownBy(() -> new StandardOutput(unread).write(1)).hasMessageContaining("broken pipe");
+            assertThatThrownBy(() -> new StandardOutput(unread, () -> {}).write(1))
+                    .hasMessageContaining("broken pipe");
             int failed = CommandLineRunner.PROGRAM.run(
                     surroundings.with(unread, new PrintStream(err, true), surroundings.answers()),
                     List.of("id", "/no/such/file"));

@@ -49,11 +49,11 @@ interface GetResult {
     }
 
     /** The download went to standard output, so the result goes to standard error. */
-    record Streamed(String name, FetchReport report, boolean verbose) implements GetResult {
+    record Streamed(String name, FetchReport report, boolean verbose, boolean hasSummary) implements GetResult {
         @Override
         public void print(Output output) {
             if (verbose) FetchLines.details(name, report).forEach(output::note);
-            else output.note(FetchLines.summary(name, report));
+            else if (hasSummary) output.note(FetchLines.summary(name, report));
         }
 
         @Override

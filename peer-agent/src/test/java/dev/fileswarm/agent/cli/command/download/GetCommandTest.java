@@ -6,8 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.cli.process.ProcessOutput;
+import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.peer.transport.tcp.ClosedPort;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -279,5 +283,30 @@ class GetCommandTest {
                     .doesNotHaveDuplicates();
             assertThat(ran.err()).doesNotContain("serving meanwhile");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void no_progress_is_drawn_once_a_stream_has_reached_the_terminal(boolean isThroughPipe) {
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        Surroundings own = ben.surroundings(screen, screen);
+        Surroundings terminal = new Surroundings(
+                isThroughPipe ? new ProcessOutput(screen, () -> true) : own.out(),
+                own.err(),
+                own.in(),
+                own.answers(),
+                own.environment(),
+                own.userHome(),
+                own.workingFolder(),
+                /* outIsTerminal= */ !isThroughPipe,
+                /* errIsTerminal= */ true,
+                () -> 200,
+                own.program());
+
+        assertThat(ben.execute(terminal, List.of("get", "a.csv", "b.csv", "-o", "-")))
+                .isZero();
+
+        String shown = screen.toString(StandardCharsets.UTF_8);
+        assertThat(shown.substring(shown.indexOf("a.csv"))).isEqualTo("a.csvb.csv");
     }
 }
