@@ -186,7 +186,17 @@ public final class PushCommand extends Command implements Resumable {
         FolderScans.options(exclude, links); // fails for a malformed pattern
         boolean setsReaders = !readers.readers().isEmpty();
         keep.check(dryRun, output());
-        PushRequest request = PushRequest.of(source, target(source, name).withStrategy(rolloutOptions.strategy()))
+        Strategy strategy = rolloutOptions.strategy();
+        String reused = reusedPath();
+        Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
+        watch.check(invocation());
+        if (!dryRun) {
+            limits.requireSense();
+            limits.requireNoAgent(agent());
+            if (name == null && !setsReaders)
+                name = PushQuestion.proposeName(invocation(), source, limits).orElse(null);
+        }
+        PushRequest request = PushRequest.of(source, target(source, name).withStrategy(strategy))
                 .message(message)
                 .options(new PushOptions(exclude, links, snapshot || input.isPiped()))
                 .flag(Flag.MOVE, input.isPiped())
@@ -195,15 +205,11 @@ public final class PushCommand extends Command implements Resumable {
                 .flag(Flag.STRICT, strict)
                 .flag(Flag.IF_CURRENT, ifCurrent)
                 .flag(Flag.DEFAULT_NAME, name == null)
-                .reuse(reusedPath())
+                .reuse(reused)
                 .readers(readers.readers())
                 .watchKeep(watch.keeping(keep.keep))
                 .build();
-        Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
-        watch.check(invocation());
         if (dryRun) return input.use(request, () -> new PushDryRun(invocation(), request).run(name));
-        limits.requireSense();
-        limits.requireNoAgent(agent());
         Optional<ReaderList> formerReaders = setsReaders
                 ? agent().start(limits)
                         .readers()

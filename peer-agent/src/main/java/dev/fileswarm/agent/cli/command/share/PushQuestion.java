@@ -1,16 +1,24 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.rollout.RolloutRequest;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,6 +26,31 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PushQuestion {
     private PushQuestion() {}
+
+    /** Asks a person who gave no name whether a working copy goes to its own artifact, and returns that reference after a yes. */
+    static Optional<String> proposeName(Invocation invocation, Path source, LimitOptions limits)
+            throws IOException, AgentException, InterruptedException {
+        Confirmation confirmation = new Confirmation(invocation);
+        if (!confirmation.isInteractive()) return Optional.empty();
+        TreesService trees = invocation.agent().start(limits).trees();
+        FolderStatus copy =
+                trees.foldersAt(source.toString()).stream().findFirst().orElse(null);
+        if (copy == null
+                || copy.artifact().equalsIgnoreCase(invocation.member().requireName() + "/" + source.getFileName())
+                || copy.parts().stream().noneMatch(part -> part.path().isEmpty() && part.coversFolder()))
+            return Optional.empty();
+        try {
+            trees.checkRollout(new RolloutRequest(copy.artifact(), copy.tag(), Strategy.NONE));
+        } catch (AgentException notWritable) {
+            return Optional.empty();
+        }
+        String reference = Reference.parse(copy.artifact())
+                .withSelector(new Reference.Tag(copy.tag()))
+                .toString();
+        String question = Printable.escaped(String.valueOf(source.getFileName())) + " is a working copy. Push to "
+                + reference + "?";
+        return confirmation.ask(question) ? Optional.of(reference) : Optional.empty();
+    }
 
     /** A script is only warned. */
     static PushReport push(Invocation invocation, TreesService trees, PushRequest request, AgentListener listener)

@@ -87,7 +87,11 @@ abstract class TwoWritersFixture {
     }
 
     CommandLineRunner annaTyping(String answer) {
-        return new CommandLineRunner(anna.home().getParent())
+        return typing(anna, answer);
+    }
+
+    CommandLineRunner typing(CommandLineRunner home, String answer) {
+        return new CommandLineRunner(home.home().getParent())
                 .with("FILESWARM_TRACKER", homes.tracker().url())
                 .onTerminal()
                 .typing(answer + "\n");

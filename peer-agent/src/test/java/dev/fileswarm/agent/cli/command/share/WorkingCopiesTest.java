@@ -300,4 +300,28 @@ class WorkingCopiesTest extends TwoWritersFixture {
         assertThat(ok(push(anna, annas, "--exclude", "/test/"))).doesNotContain("warning");
         assertThat(ok(push(anna, annas, "--strict"))).contains("warning", "\"test/a\"");
     }
+
+    @Test
+    void a_terminal_proposes_the_artifact_of_a_working_copy() throws IOException {
+        Files.writeString(bens.resolve("plan"), "by ben");
+
+        assertThat(failed(typing(ben, "n\nn").run("push", bens.toString())))
+                .containsSubsequence("Push to " + artifact + "?", "new artifact ben/bens", "Push anyway?");
+        assertThat(latest()).isEqualTo(1);
+        assertThat(ok(typing(ben, "y").run("push", bens.toString()))).doesNotContain("warning");
+        assertThat(latest()).isEqualTo(2);
+
+        ok(ben.run("push", bens.toString(), artifact + ":draft"));
+        assertThat(ok(typing(ben, "y").run("push", bens.toString()))).contains("Push to " + artifact + ":draft?");
+    }
+
+    @Test
+    void no_artifact_is_proposed_to_a_reader_or_for_a_subfolder() {
+        Path part = folder.resolve("part");
+        ok(ben.run("get", artifact + "/test", "-o", part.toString()));
+        assertThat(typing(ben, "n").run("push", part.toString()).err()).doesNotContain("Push to");
+
+        ok(anna.run("writers", artifact, "remove", "ben"));
+        assertThat(failed(typing(ben, "n").run("push", bens.toString()))).doesNotContain("Push to");
+    }
 }
