@@ -18,6 +18,9 @@ public interface PeopleService {
     /** What was not marked as read yet, oldest first. */
     List<NoticeEntry> unread() throws AgentException, IOException;
 
+    /** Asks the tracker for messages and writers' pushes, and waits a few seconds at most until they are {@link #unread}. */
+    void refresh() throws AgentException, IOException, InterruptedException;
+
     /**
      * Hears of what was not marked as read yet, and then of everything as it happens, until the calling thread is interrupted.
      * To be called on a virtual thread: no other can be interrupted while it reads from the local API.

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,7 @@ final class InboxKeeper implements AutoCloseable {
     private final AgentLog told;
     private final BlockList blocks;
     private final Semaphore wakes = new Semaphore(0);
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final CountDownLatch looked = new CountDownLatch(1);
     private final Thread thread = Supervisor.unstarted("inbox", this::run);
 
@@ -90,6 +93,20 @@ final class InboxKeeper implements AutoCloseable {
         if (wakes.availablePermits() == 0) wakes.release();
     }
 
+    /** Runs a task on this keeper's thread, after the waiting messages are taken. The latch opens when the task has ended. */
+    CountDownLatch submit(Runnable task) {
+        CountDownLatch ended = new CountDownLatch(1);
+        tasks.add(() -> {
+            try {
+                task.run();
+            } finally {
+                ended.countDown();
+            }
+        });
+        wake();
+        return ended;
+    }
+
     @Override
     public void close() {
         thread.interrupt();
@@ -101,6 +118,7 @@ final class InboxKeeper implements AutoCloseable {
         while (true) {
             wakes.acquire();
             takeAll();
+            for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) task.run();
         }
     }
 

@@ -36,12 +36,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** What this agent does between people: puts the parts together and answers for them. */
 public final class People implements PeopleService, AutoCloseable {
     /** How long who asks for a private link has for opening it, before that is told by itself. */
     private static final Duration FOR_A_LINK = Duration.ofSeconds(2);
+
+    private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(3);
 
     private final PeerName self;
     private final TrackerClient client;
@@ -53,6 +56,7 @@ public final class People implements PeopleService, AutoCloseable {
     private final TableKeeper table;
     private final PrivateTalks talks;
     private final InboxKeeper inbox;
+    private final WriterPushes pushes;
     private final TrackerEvents events;
     private final PresenceDemand demand;
     private volatile EventFeed feed;
@@ -73,7 +77,14 @@ public final class People implements PeopleService, AutoCloseable {
         this.talks = new PrivateTalks(self, tracker, liveTable, blocks, pins, told);
         this.inbox = new InboxKeeper(tracker, catalogue, notices, told, blocks);
         this.events = new TrackerEvents(table, inbox, blocks, told);
-        this.demand = new PresenceDemand(clock, isNeeded -> feed.needAllPresence(isNeeded));
+        this.pushes = new WriterPushes(self, client.artifacts(), catalogue, notices, told, clock);
+        this.demand = new PresenceDemand(clock, this::onDemand);
+    }
+
+    /** Also called at each heartbeat. An agent that no user watches does not ask for writers' pushes. */
+    private void onDemand(boolean isWatched) {
+        feed.needAllPresence(isWatched);
+        if (isWatched && !events.isAway() && pushes.claimTurn()) inbox.submit(pushes::check);
     }
 
     /** Decides who is served here. */
@@ -154,6 +165,11 @@ public final class People implements PeopleService, AutoCloseable {
     public List<NoticeEntry> unread() {
         inbox.awaitFirstLook(); // or the command that started this agent would be told that nothing is new
         return notices.unread();
+    }
+
+    @Override
+    public void refresh() throws InterruptedException {
+        if (!events.isAway()) inbox.submit(pushes::check).await(REFRESH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

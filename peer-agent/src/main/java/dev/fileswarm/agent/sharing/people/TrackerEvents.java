@@ -32,6 +32,10 @@ final class TrackerEvents implements FeedListener, PresenceListener, RetryListen
         this.told = told;
     }
 
+    boolean isAway() {
+        return isAway;
+    }
+
     /** How the tracker is asked whether it is there. */
     void checkPresenceBy(Runnable newCheckPresence) {
         checkPresence = newCheckPresence;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         description = "Show unread messages",
         footer = {
             "",
-            "Also shows files that are no longer shared, and watches that are held. Everything shown is marked as read. Starts the agent if needed.",
+            "Also shows files that are no longer shared, watches that are held, and writers' pushes to your artifacts. Everything shown is marked as read. Starts the agent if needed.",
             "",
             "Examples:",
             "  fileswarm inbox",
@@ -37,6 +37,7 @@ public final class InboxCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         PeopleService people = agent().start().people();
+        people.refresh();
         if (follow) new NoticeFollower(people).follow(entry -> show(people, entry));
         for (NoticeEntry entry : people.unread()) show(people, entry);
         if (count == 0) output().note("no unread messages");

@@ -324,4 +324,23 @@ class WorkingCopiesTest extends TwoWritersFixture {
         ok(anna.run("writers", artifact, "remove", "ben"));
         assertThat(failed(typing(ben, "n").run("push", bens.toString()))).doesNotContain("Push to");
     }
+
+    @Test
+    void the_owners_inbox_tells_once_of_a_writers_newest_push() throws IOException {
+        assertThat(annaTyping("").run("inbox").out()).doesNotContain(artifact + ":");
+        benPushesPlan();
+        Files.writeString(bens.resolve("plan"), "again");
+        ok(push(ben, bens, "-m", "new plan"));
+
+        assertThat(annaTyping("").run("inbox").out())
+                .containsOnlyOnce("ben pushed " + artifact + ":")
+                .contains(artifact + ":v3", "new plan", "get " + artifact);
+        assertThat(annaTyping("").run("inbox").out()).doesNotContain(artifact + ":");
+
+        Files.writeString(bens.resolve("plan"), "for a script");
+        ok(push(ben, bens));
+        var script = anna.run("inbox");
+        assertThat(script.out()).doesNotContain("ben pushed");
+        assertThat(script.err()).contains("ben pushed " + artifact + ":v4");
+    }
 }
