@@ -36,4 +36,7 @@ public record DownloadStatus(
     public static final String FAILED = "failed";
     public static final String PARTIAL = "partial";
     public static final String FINISHED = "finished";
+
+    /** Only in the answer to a cancellation, for the data of a download that was no longer listed. Never printed as a row. */
+    public static final String DELETED = "deleted";
 }

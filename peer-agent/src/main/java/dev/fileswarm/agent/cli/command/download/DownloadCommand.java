@@ -42,8 +42,12 @@ abstract class DownloadCommand extends Command implements Lacking {
                     "specify either downloads or --all",
                     Advice.of("list them: ").command("downloads"));
         }
-        agent().checkIfStopped(store -> StoredDownloads.requireKnown(store, chosen()));
+        agent().checkIfStopped(store -> StoredDownloads.requireKnown(store, chosen(), deletesData()));
         return agent().start().downloads();
+    }
+
+    boolean deletesData() {
+        return false;
     }
 
     /** What was named; empty for all. */

@@ -62,6 +62,16 @@ public final class DownloadTable {
                 + problem;
     }
 
+    /** A failed update may have all of its data, so a person is told its state instead of a percentage. */
+    static String cancellation(Output output, DownloadStatus download) {
+        String name = name(download).on(output);
+        if (output.isForPerson() && download.state().equals(DownloadStatus.FINISHED))
+            return "removed the finished download of " + name + " from the list";
+        if (output.isForPerson() && download.problem() != null)
+            return "cancelled the failed download of " + name + ": " + download.problem();
+        return "cancelled " + standing(output, download);
+    }
+
     private static String percent(DownloadStatus download) {
         long total = download.totalBytes();
         return (total == 0 ? 100 : download.bytes() * 100 / total) + " %";

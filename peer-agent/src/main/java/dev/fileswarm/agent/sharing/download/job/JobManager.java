@@ -18,12 +18,14 @@ import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.sharing.download.targets.JobTargets;
 import dev.fileswarm.agent.sharing.download.targets.LostVersions;
 import dev.fileswarm.agent.sharing.download.targets.Patience;
+import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import dev.fileswarm.agent.swarm.diagnosis.Line;
 import dev.fileswarm.agent.swarm.diagnosis.ProcessorLoad;
 import dev.fileswarm.agent.swarm.download.engine.DownloadProgress;
 import dev.fileswarm.agent.swarm.download.engine.RunningDownload;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -326,8 +328,20 @@ public final class JobManager implements DownloadsService, AutoCloseable {
 
     @Override
     public List<DownloadStatus> cancel(List<String> names, boolean delete) throws AgentException {
-        List<DownloadStatus> before = applyToEach(select(names, _ -> true), "cancelled", job -> cancel(job, delete));
+        JobSelector.Cancellation chosen =
+                JobSelector.forCancelling(table.all(), delete ? formerFiles.list() : List.of(), names);
+        List<DownloadStatus> before =
+                new ArrayList<>(applyToEach(chosen.jobs(), "cancelled", job -> cancel(job, delete)));
         if (names.isEmpty()) table.resetDropped();
+        for (FormerFiles.Kept kept : chosen.kept()) {
+            if (table.find(kept.target()).isPresent()) continue; // a new download continues it
+            try {
+                formerFiles.delete(kept);
+            } catch (StoreException e) {
+                throw DiskProblems.of(e);
+            }
+            before.add(JobReports.statusOfDeleted(kept));
+        }
         return before;
     }
 
@@ -336,6 +350,12 @@ public final class JobManager implements DownloadsService, AutoCloseable {
         try {
             job.cancel();
             if (!awaitWorkerExit(job, WORKER_EXIT_TIMEOUT)) throw JobErrors.stillRunning(job.request());
+            // A subscription finds its own data, and the chunks of a partial job are a result.
+            if (!delete
+                    && job.state() != JobState.FINISHED
+                    && !before.state().equals(DownloadStatus.PARTIAL)
+                    && job.request().subscribedVersion().isEmpty()
+                    && UnfinishedFiles.isLeft(job.request())) recordKept(job.request());
             table.remove(job);
             if (job.state() != JobState.FINISHED) targets.unfinished().giveUp(job.request(), delete);
             if (delete) formerFiles.delete(job.request(), _ -> {});
@@ -343,6 +363,14 @@ public final class JobManager implements DownloadsService, AutoCloseable {
             throw DiskProblems.of(e);
         }
         return before;
+    }
+
+    private void recordKept(FetchRequest request) {
+        try {
+            formerFiles.addCancelled(request);
+        } catch (UncheckedIOException e) { // a full disk must not prevent the cancellation
+            log.warn("cannot record the partial data of {}: {}", request.fileName(), e.getMessage());
+        }
     }
 
     /** Stops every worker. The stored states stay as they are, so that the next agent continues. */

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.sharing.download.targets.FetchReporter;
+import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.swarm.diagnosis.Diagnosis;
 import dev.fileswarm.agent.swarm.diagnosis.Finding;
 import dev.fileswarm.agent.swarm.diagnosis.Line;
@@ -83,6 +84,23 @@ final class JobReports {
                 job.problem(),
                 job.report(),
                 job.request().subscribedVersion().orElse(null));
+    }
+
+    static DownloadStatus statusOfDeleted(FormerFiles.Kept kept) {
+        return new DownloadStatus(
+                kept.name(),
+                kept.folder(),
+                kept.content().toString(),
+                DownloadStatus.DELETED,
+                0,
+                kept.content().sizeBytes(),
+                0,
+                null,
+                List.of(),
+                null,
+                null,
+                null,
+                null);
     }
 
     /**

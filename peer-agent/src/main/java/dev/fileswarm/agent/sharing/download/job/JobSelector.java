@@ -3,12 +3,14 @@ package dev.fileswarm.agent.sharing.download.job;
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,16 +25,49 @@ final class JobSelector {
             return jobs.stream().filter(job -> byDefault.test(job.state())).toList();
         Set<Job> selected = new LinkedHashSet<>();
         for (String name : names) {
-            List<Job> matches =
-                    jobs.stream().filter(job -> matches(job.request(), name)).toList();
-            if (matches.isEmpty())
-                matches = jobs.stream()
-                        .filter(job -> isArtifact(job.request(), name))
-                        .toList();
+            List<Job> matches = matching(jobs, name);
             if (matches.isEmpty()) throw JobErrors.notFound(name);
             selected.addAll(matches);
         }
         return List.copyOf(selected);
+    }
+
+    /** What a cancellation applies to. */
+    record Cancellation(List<Job> jobs, List<FormerFiles.Kept> kept) {}
+
+    /** Like {@link #select}. A name may also match kept data whose target has no job. */
+    static Cancellation forCancelling(List<Job> jobs, List<FormerFiles.Kept> kept, List<String> names)
+            throws AgentException {
+        Set<Path> targets = jobs.stream().map(job -> job.request().target()).collect(Collectors.toSet());
+        List<FormerFiles.Kept> unlisted =
+                kept.stream().filter(data -> !targets.contains(data.target())).toList();
+        if (names.isEmpty()) return new Cancellation(jobs, unlisted);
+        Set<Job> selectedJobs = new LinkedHashSet<>();
+        Set<FormerFiles.Kept> selectedData = new LinkedHashSet<>();
+        for (String name : names) {
+            List<Job> matches = matching(jobs, name);
+            selectedJobs.addAll(matches);
+            if (!matches.isEmpty()) continue;
+            List<FormerFiles.Kept> data = unlisted.stream()
+                    .filter(each ->
+                            matches(each.target(), each.name(), each.content().toString(), name))
+                    .toList();
+            if (data.isEmpty()) throw JobErrors.notFound(name);
+            selectedData.addAll(data);
+        }
+        return new Cancellation(List.copyOf(selectedJobs), List.copyOf(selectedData));
+    }
+
+    private static List<Job> matching(List<Job> jobs, String name) {
+        List<Job> matches = jobs.stream()
+                .filter(job -> matches(
+                        job.request().target(),
+                        job.request().fileName(),
+                        job.request().content(),
+                        name))
+                .toList();
+        if (!matches.isEmpty()) return matches;
+        return jobs.stream().filter(job -> isArtifact(job.request(), name)).toList();
     }
 
     /** Commands cannot tell {@code OWNER/NAME} from a relative path, and send it as an absolute one. */
@@ -42,10 +77,10 @@ final class JobSelector {
                         .anyMatch(text -> name.equals(text) || name.endsWith("/" + text));
     }
 
-    private static boolean matches(FetchRequest request, String name) {
-        if (name.startsWith("/")) return request.target().equals(Path.of(name).normalize());
-        if (Spellings.of(name).contains(request.fileName())) return true;
+    private static boolean matches(Path target, String fileName, String content, String name) {
+        if (name.startsWith("/")) return target.equals(Path.of(name).normalize());
+        if (Spellings.of(name).contains(fileName)) return true;
 
-        return ContentId.looksLikePrefix(name) && request.content().startsWith(name);
+        return ContentId.looksLikePrefix(name) && content.startsWith(name);
     }
 }

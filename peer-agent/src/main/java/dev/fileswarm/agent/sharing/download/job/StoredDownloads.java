@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.WhyReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
+import dev.fileswarm.agent.sharing.download.targets.FormerFiles;
 import dev.fileswarm.agent.sharing.download.targets.UnfinishedFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,25 +39,29 @@ public final class StoredDownloads {
                 .toList();
     }
 
-    /** Fails like {@link DownloadsService} if a name matches no job. */
-    public static void requireKnown(Path storeFolder, List<String> names) throws AgentException {
-        JobSelector.select(load(storeFolder), names, _ -> true);
+    /** Fails like {@link DownloadsService} if a name matches no job, nor with {@code orKept} the data of a cancelled one. */
+    public static void requireKnown(Path storeFolder, List<String> names, boolean orKept) throws AgentException {
+        List<FormerFiles.Kept> kept = orKept ? query(storeFolder, FormerFiles::listIn, List.of()) : List.of();
+        JobSelector.forCancelling(load(storeFolder), kept, names);
     }
 
     /** Like {@link DownloadsService#countDropped}. */
     public static long countDropped(Path storeFolder) throws AgentException {
-        return query(storeFolder, JobStore::countDropped, 0L);
+        return query(storeFolder, catalogue -> new JobStore(catalogue).countDropped(), 0L);
     }
 
     private static List<Job> load(Path storeFolder) throws AgentException {
         return query(
-                storeFolder, store -> store.loadAll().stream().map(Job::restore).toList(), List.of());
+                storeFolder,
+                catalogue -> new JobStore(catalogue)
+                        .loadAll().stream().map(Job::restore).toList(),
+                List.of());
     }
 
-    private static <T> T query(Path storeFolder, Function<JobStore, T> query, T withoutStore) throws AgentException {
+    private static <T> T query(Path storeFolder, Function<Catalogue, T> query, T withoutStore) throws AgentException {
         if (!Files.exists(storeFolder)) return withoutStore;
         try (Catalogue catalogue = Catalogue.open(storeFolder)) {
-            return query.apply(new JobStore(catalogue));
+            return query.apply(catalogue);
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         }

@@ -6,6 +6,8 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.protocol.content.ContentId;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What came of contents whose name another download takes, such as that of the file's next version. It is kept until that one has the
- * name, since that may never be; no list shows it meanwhile, but it is a source for that download. Thread-safe.
+ * name, since that may never be; no list shows it meanwhile, but it is a source for that download. So is the data of a cancelled download.
+ * Thread-safe.
  */
 public final class FormerFiles {
     /** How many overtaken versions a download keeps while it follows a tag. The last may have ended before it copied the one before. */
@@ -33,6 +36,13 @@ public final class FormerFiles {
     private final Catalogue catalogue;
     private final UnfinishedFiles unfinished;
 
+    /** Partial data of one content, which may have no download any more. */
+    public record Kept(String folder, String name, ContentId content) {
+        public Path target() {
+            return Path.of(folder, name);
+        }
+    }
+
     public FormerFiles(Catalogue catalogue, UnfinishedFiles unfinished) {
         this.catalogue = catalogue;
         this.unfinished = unfinished;
@@ -44,6 +54,48 @@ public final class FormerFiles {
         contents.add(entryOf(former));
         contents.remove(entryOf(next));
         catalogue.value(key(next), String.join(" ", contents));
+    }
+
+    /** Records the data that a cancelled download leaves. */
+    public void addCancelled(FetchRequest request) {
+        Set<String> contents = new LinkedHashSet<>(contents(request));
+        contents.add(entryOf(request));
+        catalogue.value(key(request), String.join(" ", contents));
+    }
+
+    /** Lists the recorded data that exists. */
+    public static List<Kept> listIn(Catalogue catalogue) {
+        List<Kept> kept = new ArrayList<>();
+        catalogue.values(KEY).forEach((key, entries) -> {
+            String[] place = key.substring(KEY.length()).split("\0", 2);
+            for (String entry : split(entries)) {
+                UnfinishedFiles.Key data = parse(entry, place[0], place[1]);
+                try {
+                    if (data.left().exists())
+                        kept.add(new Kept(place[0], place[1], data.content().id()));
+                } catch (StoreException e) {
+                    log.debug("cannot look for the partial data of {}: {}", place[1], e.getMessage());
+                }
+            }
+        });
+        return kept;
+    }
+
+    public List<Kept> list() {
+        return listIn(catalogue);
+    }
+
+    /** Deletes the recorded data of a target that has no download. */
+    public void delete(Kept kept) throws StoreException {
+        String key = key(kept.folder(), kept.name());
+        List<String> others = new ArrayList<>();
+        for (String entry : split(catalogue.value(key).orElse(""))) {
+            UnfinishedFiles.Key data = parse(entry, kept.folder(), kept.name());
+            if (data.content().id().equals(kept.content())) unfinished.giveUp(data, /* delete= */ true);
+            else others.add(entry);
+        }
+        if (others.isEmpty()) catalogue.change(Map.of(), Set.of(key));
+        else catalogue.value(key, String.join(" ", others));
     }
 
     /** As {@link #add}, and deletes the oldest data, since each version copies from the one before it. */
@@ -65,7 +117,7 @@ public final class FormerFiles {
         entries.remove(entryOf(next));
         List<String> paths = new ArrayList<>();
         for (String entry : entries.reversed()) {
-            parse(entry, next)
+            parse(entry, next.folder(), next.fileName())
                     .left()
                     .asSourceFor(next.scopedContent().scope())
                     .ifPresent(path -> paths.add(path.toString()));
@@ -87,14 +139,14 @@ public final class FormerFiles {
         return (request instanceof FetchRequest.Tree ? TREE : "") + request.scopedContent();
     }
 
-    private static UnfinishedFiles.Key parse(String entry, FetchRequest next) {
+    private static UnfinishedFiles.Key parse(String entry, String folder, String name) {
         boolean isTree = entry.startsWith(TREE);
         ScopedContent content = ScopedContent.parse(isTree ? entry.substring(TREE.length()) : entry);
-        return new UnfinishedFiles.Key(next.folderPath(), next.fileName(), content, isTree);
+        return new UnfinishedFiles.Key(Path.of(folder), name, content, isTree);
     }
 
     private void delete(String entry, FetchRequest next, AgentListener listener) {
-        UnfinishedFiles.Key former = parse(entry, next);
+        UnfinishedFiles.Key former = parse(entry, next.folder(), next.fileName());
         try {
             if (!former.left().exists()) return;
             unfinished.giveUp(former, true);
@@ -106,14 +158,18 @@ public final class FormerFiles {
     }
 
     private List<String> contents(FetchRequest next) {
-        return catalogue
-                .value(key(next))
-                .filter(contents -> !contents.isEmpty())
-                .map(contents -> List.of(contents.split(" ")))
-                .orElse(List.of());
+        return split(catalogue.value(key(next)).orElse(""));
+    }
+
+    private static List<String> split(String entries) {
+        return entries.isEmpty() ? List.of() : List.of(entries.split(" "));
     }
 
     private static String key(FetchRequest request) {
-        return KEY + request.folder() + "\0" + request.fileName();
+        return key(request.folder(), request.fileName());
+    }
+
+    private static String key(String folder, String name) {
+        return KEY + folder + "\0" + name;
     }
 }

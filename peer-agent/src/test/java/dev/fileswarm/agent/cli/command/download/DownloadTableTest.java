@@ -69,4 +69,18 @@ class DownloadTableTest {
         return new DownloadStatus(
                 name, folder, "id", DownloadStatus.RUNNING, 0, 1, 0, null, List.of(), null, null, null, null);
     }
+
+    @Test
+    void only_a_pipe_gets_a_percentage_for_a_cancelled_download_that_had_ended() {
+        Output terminal =
+                Output.of(new CommandLineRunner(Path.of("")).onTerminal().surroundings(), new GlobalOptions());
+        DownloadStatus failed = download(DownloadStatus.FAILED, "a conflict");
+
+        assertThat(DownloadTable.cancellation(terminal, failed))
+                .isEqualTo("cancelled the failed download of a.bin: a conflict");
+        assertThat(DownloadTable.cancellation(terminal, download(DownloadStatus.FINISHED, null)))
+                .startsWith("removed the finished download");
+        assertThat(DownloadTable.cancellation(PIPE, failed))
+                .isEqualTo("cancelled a.bin at 50 % of 1000 B; it had failed: a conflict");
+    }
 }

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class WorkingCopiesTest extends TwoWritersFixture {
@@ -342,5 +344,23 @@ class WorkingCopiesTest extends TwoWritersFixture {
         var script = anna.run("inbox");
         assertThat(script.out()).doesNotContain("ben pushed");
         assertThat(script.err()).contains("ben pushed " + artifact + ":v4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_data_of_a_cancelled_update_can_be_deleted_later(boolean isByPath) throws IOException {
+        Files.writeString(annas.resolve("big"), artifact.repeat(300_000));
+        ok(push(anna, annas));
+        assertThat(failed(get(ben, bens, "--confirm-at", "50%"))).contains("partial data is kept");
+
+        assertThat(ok(ben.run("cancel", bens.toString()))).contains("cancel " + bens + " --delete");
+        assertThat(bens.getParent().toFile().list()).hasSizeGreaterThan(1);
+        var deleted = ben.run("cancel", isByPath ? bens.toString() : "--all", "--delete");
+
+        assertThat(ok(deleted)).contains("deleted the partial data of " + bens);
+        assertThat(deleted.out()).doesNotContain(bens.toString());
+        assertThat(bens.getParent().toFile().list()).containsExactly("bens");
+        assertThat(bens.resolve("plan")).hasContent("plan");
+        assertThat(failed(ben.run("cancel", bens.toString(), "--delete"))).contains("no such download");
     }
 }
