@@ -182,4 +182,24 @@ class PrivateOffersTest {
         assertThat(ran.err()).contains("is a folder", "missing", "@lab got no message", "readers save .memo as memo");
         assertThat(ran.out()).contains("sent to ben: fileswarm get anna/memo\n");
     }
+
+    @Test
+    void block_names_the_commands_that_end_a_machines_access() throws IOException {
+        homes.registered("eve");
+        write("direct.txt", "direct");
+        write("others.txt", "others");
+        write("written.txt", "written");
+        offer("direct.txt", "ben,eve");
+        offer("others.txt", "ben");
+        offer("written.txt", "ben");
+        succeed(anna, "writers", "written.txt", "add", "eve");
+
+        var ran = anna.run("block", "Eve");
+
+        assertThat(ran.out()).isEqualToIgnoringCase("eve is blocked\n");
+        assertThat(ran.err())
+                .containsIgnoringCase("readers anna/direct.txt remove eve")
+                .containsIgnoringCase("writers anna/written.txt remove eve")
+                .doesNotContain("others.txt");
+    }
 }
