@@ -27,12 +27,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The paths that a call has the agent read or write. Each must mean the same file to the caller and to the agent.
  *
- * @param mayBeAgentsOwn whether a path may lie in a folder that only the agent has, as when a sidecar subscribes to the agent's volume
+ * @param agentsOwn which paths are accepted if only the agent has them, as when a sidecar subscribes to the agent's volume
  * @param exclude the patterns of what the call leaves alone in a folder; null if it reads and writes nothing below its paths
  */
 @NullMarked
 record HandedPaths(
-        List<Path> paths, boolean mayBeAgentsOwn, @Nullable List<String> exclude) {
+        List<Path> paths, AgentsOwn agentsOwn, @Nullable List<String> exclude) {
+    enum AgentsOwn {
+        NONE,
+        /** A download's folder. In a folder that the caller has too, the caller expects the file. */
+        FOLDER,
+        ANY
+    }
+
     /** Leaves out a path that only names an entry of the agent's lists, as in {@code withdraw}. */
     static HandedPaths of(Call call, Object[] arguments) {
         List<Path> paths = new ArrayList<>();
@@ -47,8 +54,16 @@ record HandedPaths(
         }
         return new HandedPaths(
                 paths,
-                call.name().equals("SubscriptionsService.subscribe"),
+                paths.isEmpty() ? AgentsOwn.NONE : agentsOwnOf(call, arguments[0]),
                 paths.isEmpty() ? null : excludeOf(call, arguments[0]));
+    }
+
+    private static AgentsOwn agentsOwnOf(Call call, Object request) {
+        if (request instanceof FetchRequest) return AgentsOwn.FOLDER;
+        boolean isAccepted = request instanceof GatewayService.Options
+                || call.name().equals("SubscriptionsService.subscribe")
+                || call.name().equals("TreesService.foldersAt");
+        return isAccepted ? AgentsOwn.ANY : AgentsOwn.NONE;
     }
 
     private static @Nullable List<String> excludeOf(Call call, Object request) {
@@ -124,16 +139,20 @@ record HandedPaths(
             boolean wasJustReplaced = !OwnFileSystem.identityOf(existing.get(i))
                     .key()
                     .equals(here.get(i).key());
-            if (wasJustReplaced || isAgentsOwn(paths.get(i), found, agent)) continue;
+            if (wasJustReplaced || isAgentsOwn(paths.get(i), agent)) continue;
             if (!isOnOneShare(found, here.get(i), there.get(i), agent)) throw differs(paths.get(i));
         }
     }
 
-    private boolean isAgentsOwn(Path path, Path existing, FilesService agent) throws AgentException, IOException {
-        return mayBeAgentsOwn
-                && !path.equals(existing)
-                && !ProcessPaths.isPerProcess(path)
-                && existsFor(agent, existing.resolve(path.getName(existing.getNameCount())));
+    /** Whether the path is accepted because the agent has the first of its names that the caller lacks. */
+    boolean isAgentsOwn(Path path, FilesService agent) throws AgentException, IOException {
+        Path existing = nearestExisting(path);
+        if (agentsOwn == AgentsOwn.NONE || path.equals(existing) || ProcessPaths.isPerProcess(path)) return false;
+        Path missing = existing.resolve(path.getName(existing.getNameCount()));
+        if (!existsFor(agent, missing)) return false;
+        return agentsOwn == AgentsOwn.ANY
+                || !missing.equals(path)
+                || mountsBelow(existing, agent).anyMatch(path.toString()::equals);
     }
 
     /** Two mounts are of one share if the agent sees a file that this process creates. On a read-only one, the stamps must do. */

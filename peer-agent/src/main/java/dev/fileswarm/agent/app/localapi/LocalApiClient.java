@@ -19,6 +19,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,12 @@ public final class LocalApiClient {
     /** The whole API as the interface that an agent in this process has too. */
     public AgentService agent() {
         return service(AgentService.class);
+    }
+
+    /** Whether a download's target lies in a folder that only the agent has. */
+    public boolean isAgentsOwn(Path target) throws AgentException, IOException {
+        HandedPaths handed = new HandedPaths(List.of(target), HandedPaths.AgentsOwn.FOLDER, null);
+        return handed.mayDifferOn(address.host()) && handed.isAgentsOwn(target, service(FilesService.class));
     }
 
     /** Returns the client of an interface that the agent serves. Its default methods run in this process. */

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.Main;
 import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.content.tree.TestTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent with other mounts and groups than its commands. It has a {@code tmp} of its own, and shares {@code volume}. */
@@ -41,7 +43,8 @@ class ConfinedAgentTest {
                 mkdir -p project/sub mixed/sub
                 touch project/a mixed/a
                 mount -t tmpfs none project/sub
-                mkdir tmp/dist tmp/only-there
+                mkdir tmp/dist tmp/only-there tmp/mounted
+                mount -t tmpfs none tmp/mounted
                 touch tmp/only-there.txt
                 echo agent | tee tmp/dist/a tmp/x
             )
@@ -84,6 +87,13 @@ class ConfinedAgentTest {
         String file = Files.writeString(folder.resolve("f"), "data").toString();
         succeed(ben, "offer", file);
         succeed(ben, "push", file, "model");
+        succeed(
+                ben,
+                "push",
+                new TestTree()
+                        .file("f", "data")
+                        .writeFolder(folder.resolve("folder"))
+                        .toString());
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> Files.exists(HomeFile.AGENT_ADDRESS.in(anna.home()))
                         && anna.run("status").out().contains("connected"));
@@ -145,6 +155,20 @@ class ConfinedAgentTest {
     void a_subscription_may_name_a_folder_that_only_the_agent_has() {
         succeed(anna, "subscribe", "ben/model:v1", "--into", "tmp/only-there/model", "--wait");
         succeed(anna, "unsubscribe", "ben/model:v1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "get f --into tmp/only-there, tmp/only-there/f",
+        "get ben/model -o tmp/only-there/got, tmp/only-there/got",
+        "get ben/folder -o tmp/mounted, tmp/mounted/f"
+    })
+    void a_download_may_name_a_folder_that_only_the_agent_has(String line, String file) throws Exception {
+        succeed(anna, line.split(" "));
+
+        assertThat(shell("nsenter -m -t " + agent.pid() + " grep -q data $PWD/" + file))
+                .isZero();
+        assertThat(here.resolve(file).getParent()).doesNotExist();
     }
 
     @Test

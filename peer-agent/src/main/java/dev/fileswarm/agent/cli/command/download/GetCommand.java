@@ -1,7 +1,10 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.NamePattern;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -14,6 +17,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.process.Farewell;
 import dev.fileswarm.agent.cli.process.Program;
+import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -313,13 +317,24 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
             boolean isResumed = !started.add(request.target()) || begun != null;
             AtomicBoolean wasPaused = new AtomicBoolean();
             AgentEvent joining = AgentEvent.Note.ofJoining(request.fileName());
-            return transfer.run(agent, destination.prepare(request.withReuse(reuse)), event -> {
+            return transfer.run(agent, prepare(destination, request.withReuse(reuse)), event -> {
                 if (!isResumed || !event.equals(joining)) listener.on(event);
                 if (!(event instanceof AgentEvent.Progress progress)) return;
                 boolean isPaused = DownloadStatus.PAUSED.equals(progress.waitingFor());
                 if (!wasPaused.getAndSet(isPaused) && isPaused) notePaused(request.fileName());
             });
         };
+    }
+
+    /** A folder that only the agent has is not created here, where it would then be a different one. */
+    private FetchRequest prepare(Destination destination, FetchRequest request) throws IOException, AgentException {
+        if (destination.isStdout() || Files.isDirectory(destination.folder())) return destination.prepare(request);
+        Optional<LocalApiAddress> address = agent().address();
+        if (address.isEmpty() || !new LocalApiClient(address.get()).isAgentsOwn(request.target()))
+            return destination.prepare(request);
+        output().note("only the agent has "
+                + Printable.escaped(destination.folder().toString()) + "; saving there");
+        return Umask.ofProcess().map(request::withUmask).orElse(request);
     }
 
     private GetQueue.Transfer transfer(Destination destination) {
