@@ -383,6 +383,8 @@
                                 <goal>unpack</goal>
                             </goals>
                             <configuration>
+                                <!-- Beside the files, so that deleting target/classes deletes the markers too. -->
+                                <markersDirectory>${project.build.outputDirectory}/META-INF/unpacked</markersDirectory>
                                 <artifactItems>
                                     <artifactItem>
                                         <groupId>org.webjars.npm</groupId>
