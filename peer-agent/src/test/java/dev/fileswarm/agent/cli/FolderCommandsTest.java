@@ -262,6 +262,14 @@ class FolderCommandsTest {
     }
 
     @Test
+    void ls_keeps_a_private_name_whole() {
+        String artifact = name + "-of-the-third-quarter";
+        AgentHomes.succeed(anna, "push", source.toString(), artifact, "--readers", "ben");
+
+        assertThat(person(anna, "").onTerminal(80).run("ls").out()).contains("anna/" + artifact + ":v1 (private)");
+    }
+
+    @Test
     void a_withdrawn_artifact_has_no_source() {
         succeed(anna, "push", source.toString());
 

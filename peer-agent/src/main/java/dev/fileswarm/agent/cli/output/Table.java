@@ -18,6 +18,7 @@ public final class Table {
     private final List<String> titles;
     private final List<List<String>> rows = new ArrayList<>();
     private List<String> optionalTitles = List.of();
+    private List<String> wholeTitles = List.of();
     private int rowCount;
     private boolean mayAbbreviate = true;
 
@@ -34,6 +35,12 @@ public final class Table {
         if (!titles.containsAll(optionalTitles)) {
             throw new IllegalArgumentException(optionalTitles + " are not all in " + titles);
         }
+        return this;
+    }
+
+    /** Names the columns that are narrowed only if they alone exceed the terminal. */
+    public Table whole(String... columnTitles) {
+        wholeTitles = List.of(columnTitles);
         return this;
     }
 
@@ -62,7 +69,7 @@ public final class Table {
             return;
         }
         TableLayout layout = new TableLayout(titles, rows);
-        if (output.isForPerson() && mayAbbreviate) layout.fit(output.columns(), optionalTitles);
+        if (output.isForPerson() && mayAbbreviate) layout.fit(output.columns(), optionalTitles, wholeTitles);
         layout.lines(titles).forEach(line -> output.line(Style.STRONG.of(line)));
         for (List<String> row : rows) layout.lines(row).forEach(output::line);
     }

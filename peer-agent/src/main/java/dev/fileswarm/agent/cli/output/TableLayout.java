@@ -38,19 +38,24 @@ final class TableLayout {
         for (int i = 0; i < titles.size(); i++) beside.add(new Column(i, titles.get(i)));
     }
 
-    void fit(int cells, List<String> optionalTitles) {
+    void fit(int cells, List<String> optionalTitles, List<String> wholeTitles) {
         availableCells = cells;
+        for (Column column : beside) column.isWhole = wholeTitles.contains(column.title);
         for (String title : optionalTitles) {
             if (!fitsCappedAt(COMFORTABLE_CELLS)) beside.removeIf(column -> column.title.equals(title));
         }
         while (beside.size() > 1 && !fitsCappedAt(MIN_CELLS)) below.addFirst(beside.removeLast());
         for (Column column : beside) {
-            boolean staysWide = column.equals(beside.getLast())
+            boolean staysWide = column.isWhole
+                    || column.equals(beside.getLast())
                     || !column.ambiguousAt(MAX_CELLS).isEmpty();
             column.width = Math.min(column.width, staysWide ? cells : MAX_CELLS);
         }
         while (total(column -> column.width) > cells) {
-            beside.stream().max(Comparator.comparingInt(column -> column.width)).orElseThrow().width--;
+            beside.stream()
+                    .max(Comparator.comparingInt(column -> column.isWhole ? 0 : column.width))
+                    .orElseThrow()
+                    .width--;
         }
         for (Column column : beside) column.ambiguous = column.ambiguousAt(column.width);
     }
@@ -82,7 +87,7 @@ final class TableLayout {
     }
 
     private boolean fitsCappedAt(int cap) {
-        return total(column -> Math.min(column.width, cap)) <= availableCells;
+        return total(column -> column.isWhole ? column.width : Math.min(column.width, cap)) <= availableCells;
     }
 
     private int total(ToIntFunction<Column> width) {
@@ -100,6 +105,7 @@ final class TableLayout {
         final String title;
         Set<String> ambiguous = Set.of();
         int width;
+        boolean isWhole;
 
         Column(int index, String title) {
             this.index = index;

@@ -59,7 +59,8 @@ final class ArtifactRows {
 
     static Table table(Output output, List<ArtifactVersion> versions) {
         Table table = new Table(output, "artifact", "ARTIFACT", "FILES", "SIZE", "PUSHED", "COPIES", "MESSAGE")
-                .optional("FILES", "PUSHED");
+                .optional("FILES", "PUSHED")
+                .whole("ARTIFACT");
         versions.forEach(version -> {
             boolean isPrivate = version.scope().isPrivate();
             String mark = isPrivate && output.isForPerson() ? " (private)" : "";
