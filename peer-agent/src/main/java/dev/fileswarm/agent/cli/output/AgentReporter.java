@@ -26,7 +26,8 @@ public final class AgentReporter implements AgentListener {
 
     @Override
     public void on(AgentEvent event) {
-        if (output.isJson() && !(event instanceof AgentEvent.Imported || event instanceof AgentEvent.Warning))
+        boolean isInternal = event instanceof AgentEvent.Imported || event instanceof AgentEvent.Published;
+        if (output.isJson() && !isInternal && !(event instanceof AgentEvent.Warning))
             output.event(typeOf(event), RecordFields.of((Record) event));
         switch (event) {
             case AgentEvent.Hashing hashing ->
@@ -34,7 +35,7 @@ public final class AgentReporter implements AgentListener {
             case AgentEvent.Offered offered -> offered(offered);
             case AgentEvent.Refused refused -> refused(refused);
             case AgentEvent.Progress progress -> meter.update(progress);
-            case AgentEvent.Imported _ -> {}
+            case AgentEvent.Imported _, AgentEvent.Published _ -> {}
             case AgentEvent.Note note -> meter.noteOnce(note.text());
             case AgentEvent.Warning warning -> {
                 hasWarned = true;

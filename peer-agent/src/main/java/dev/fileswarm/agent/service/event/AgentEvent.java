@@ -17,6 +17,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = AgentEvent.Refused.class, name = "refused"),
     @JsonSubTypes.Type(value = AgentEvent.Progress.class, name = "progress"),
     @JsonSubTypes.Type(value = AgentEvent.Imported.class, name = "imported"),
+    @JsonSubTypes.Type(value = AgentEvent.Published.class, name = "published"),
     @JsonSubTypes.Type(value = AgentEvent.Note.class, name = "note"),
     @JsonSubTypes.Type(value = AgentEvent.Warning.class, name = "warning")
 })
@@ -136,6 +137,9 @@ public sealed interface AgentEvent {
 
     /** More bytes have come from other sites; negative if their sender has turned out to be a neighbor. Commands do not print it. */
     record Imported(long bytes) implements AgentEvent {}
+
+    /** The tracker has the version of a push, which may still have work to do. Commands do not print it. */
+    record Published(String reference) implements AgentEvent {}
 
     /** Something worth a line: a peer that was lost, blamed or found. */
     record Note(String text, @NotPrinted boolean recommendsSnapshot) implements AgentEvent {

@@ -2,9 +2,12 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.Farewell;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushReport;
@@ -20,7 +23,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Pushes, and asks a person before the push drops another writer's changes or publishes files that were kept back. */
 @NullMarked
@@ -56,7 +61,7 @@ final class PushQuestion {
     static PushReport push(Invocation invocation, TreesService trees, PushRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
         Confirmation confirmation = new Confirmation(invocation);
-        if (!confirmation.isInteractive()) return trees.push(request, listener);
+        if (!confirmation.isInteractive()) return pushUntilInterrupted(trees, request, listener, invocation.isJob());
         List<String> shown = new CopyOnWriteArrayList<>();
         AgentListener recording = event -> {
             if (event instanceof AgentEvent.Warning warning) shown.add(warning.text());
@@ -64,11 +69,32 @@ final class PushQuestion {
         };
         while (true) {
             try {
-                return trees.push(
-                        request.toBuilder().accepted(List.copyOf(shown)).build(), recording);
+                PushRequest confirmed =
+                        request.toBuilder().accepted(List.copyOf(shown)).build();
+                return pushUntilInterrupted(trees, confirmed, recording, invocation.isJob());
             } catch (AgentException e) {
                 if (!e.is(ErrorCode.NOT_CONFIRMED) || !confirmation.ask("Push anyway?")) throw e;
             }
+        }
+    }
+
+    /** After Ctrl-C, says whether the version is published. A job handles the signal itself, and interrupts this thread. */
+    static PushReport pushUntilInterrupted(
+            TreesService trees, PushRequest request, AgentListener listener, boolean isJob)
+            throws IOException, AgentException, InterruptedException {
+        AtomicReference<@Nullable String> published = new AtomicReference<>();
+        AgentListener noting = event -> {
+            if (event instanceof AgentEvent.Published(String reference)) published.set(reference);
+            listener.on(event);
+        };
+        try {
+            return isJob ? trees.push(request, noting) : Farewell.before(() -> trees.push(request, noting));
+        } catch (InterruptedException e) {
+            if (published.get() == null) throw e;
+            throw new CommandFailure(
+                    ErrorCode.INTERRUPTED,
+                    "interrupted, but " + published.get() + " is already published",
+                    Advice.toRepeat("run the command again to finish it, which is safe"));
         }
     }
 }

@@ -21,6 +21,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.TreeProblems;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.Readers;
@@ -102,6 +103,7 @@ public final class TreePublisher {
                     }
                     if (!request.has(Flag.MOVE))
                         history.pushed(published.version(), push.metadata().index());
+                    listener.on(new AgentEvent.Published(published.version().reference()));
                     push.flush(published);
                     push.cache(scan);
                     if (!request.readers().isEmpty() && !push.salt().equals(Optional.of(FUTURE_SALT)))

@@ -2,17 +2,26 @@ package dev.fileswarm.agent.cli.command.share;
 
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
 import dev.fileswarm.agent.content.store.FuseVolume;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.QueueDispatcher;
 import org.junit.jupiter.api.Tag;
@@ -293,6 +302,40 @@ class PushRulesTest extends TwoWritersFixture {
         assertThat(ok(anna.run(
                         "push", annas.resolve("train").toString(), "part" + count, "--readers", "ben", "--strict")))
                 .contains("public already");
+    }
+
+    @Test
+    void an_interrupted_push_says_that_it_is_published() throws Exception {
+        ok(push(anna, annas, "--readers", "ben"));
+        Files.writeString(annas.resolve("plan"), "second");
+        long former = latest();
+        CompletableFuture<Boolean> isOver = new CompletableFuture<>();
+        // The agent sets the readers of a private artifact after the version.
+        homes.tracker().intercept(request -> {
+            if (request.getMethod().equals("PUT") && request.getTarget().endsWith("/readers")) isOver.join();
+            return null;
+        });
+        PushRequest request = PushRequest.of(annas, PushTarget.parse(artifact))
+                .readers(List.of("ben"))
+                .build();
+        TreesService trees = new LocalApiClient(LocalApiAddress.read(HomeFile.AGENT_ADDRESS.in(anna.home()))
+                        .orElseThrow())
+                .agent()
+                .trees();
+        Thread command = Thread.currentThread();
+        try {
+            assertThatThrownBy(() -> PushQuestion.pushUntilInterrupted(
+                            trees,
+                            request,
+                            event -> {
+                                if (event instanceof AgentEvent.Published) command.interrupt();
+                            },
+                            /* isJob= */ false))
+                    .hasMessage("interrupted, but " + artifact + ":v" + (former + 1) + " is already published");
+        } finally {
+            isOver.complete(true);
+            homes.tracker().away(false);
+        }
     }
 
     @Test
