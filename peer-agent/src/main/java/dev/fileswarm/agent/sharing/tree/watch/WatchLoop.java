@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Supervisor;
 import dev.fileswarm.agent.base.time.Threads;
 import dev.fileswarm.agent.base.time.WorkBudget;
@@ -114,8 +115,10 @@ final class WatchLoop {
                 case TIDY -> repeat(WatchMachine.Step.TIDY, this::tidy, timing::routineNanos);
             }
             WatchStatus status = status();
-            if (notices.isDue(folder.cause(), status.state() == WatchStatus.State.HELD, now()))
-                status.warning().ifPresent(inbox::alert);
+            boolean isHeld = status.state() == WatchStatus.State.HELD;
+            if (notices.hasCleared(isHeld))
+                inbox.alert(Advice.of("the watch of " + status.path() + " is no longer held"));
+            if (notices.isDue(folder.cause(), isHeld, now())) status.warning().ifPresent(inbox::alert);
         }
     }
 

@@ -9,6 +9,7 @@ final class WatchNotices {
     private Optional<String> cause = Optional.empty();
     private long sinceNanos;
     private boolean isTold;
+    private boolean isHoldTold;
 
     WatchNotices(WatchTiming timing) {
         this.timing = timing;
@@ -23,6 +24,14 @@ final class WatchNotices {
         }
         if (cause.isEmpty() || isTold) return false;
         isTold = nowNanos - sinceNanos >= (isHeld ? timing.settleNanos() : timing.routineNanos());
+        isHoldTold |= isTold && isHeld;
         return isTold;
+    }
+
+    /** True once after a hold that was told has ended. */
+    boolean hasCleared(boolean isHeld) {
+        if (isHeld || !isHoldTold) return false;
+        isHoldTold = false;
+        return true;
     }
 }

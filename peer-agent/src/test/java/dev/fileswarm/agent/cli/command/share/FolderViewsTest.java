@@ -82,6 +82,8 @@ class FolderViewsTest {
                 .contains("\"state\":\"held\"", ".env (a likely secret)"));
         var inbox = await().until(() -> anna.run("inbox"), ran -> ran.err().contains("is held"));
         assertThat(inbox.out()).doesNotContain("is held");
+        Files.delete(annas.resolve(".env"));
+        await().until(() -> anna.run("inbox").err().contains("is no longer held"));
         homes.stop(anna);
         assertThat(anna.run("status").err()).contains("are pushed only while an agent");
 
