@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.NamePattern;
 import dev.fileswarm.agent.base.text.Printable;
@@ -23,9 +24,11 @@ import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeReport;
+import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.sharing.tree.work.WorkingCopies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -300,6 +303,21 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                 .and("\"");
     }
 
+    /** A person who names no destination may mean to update the folder that they have. */
+    private void noteWorkingCopy(FetchRequest request) throws IOException {
+        if (!output().isForPerson() || into != null || outputPath != null || operands.size() > 1) return;
+        if (!(request instanceof FetchRequest.Tree wanted) || options.history || Files.exists(request.target())) return;
+        TreeRequest tree = wanted.tree();
+        WorkingCopies.read(home().file(HomeFile.STORE)).list().stream()
+                .filter(copy -> copy.artifact().equals(tree.artifact())
+                        && copy.parts().stream().allMatch(part -> part.path().equals(tree.path())))
+                .findFirst()
+                .ifPresent(copy -> output().note(Advice.of("you also have " + tree.artifact() + " in "
+                                + Printable.escaped(copy.path()) + "; to update that copy instead: ")
+                        .command("get " + ShellWord.of(operands.getFirst()) + " -o "
+                                + ShellWord.printable(copy.path()))));
+    }
+
     private void notePaused(String name) {
         output().warn(Advice.of("the download of " + name + " is paused; to continue it, run: ")
                 .command("resume " + ShellWord.of(name)));
@@ -315,6 +333,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
             if (program.isInAgent()) program.checkpoint(JsonMapper.shared().writeValueAsString(request));
             // After an agent's exit, the download that the next call joins is this command's own.
             boolean isResumed = !started.add(request.target()) || begun != null;
+            if (!isResumed) noteWorkingCopy(request);
             AtomicBoolean wasPaused = new AtomicBoolean();
             AgentEvent joining = AgentEvent.Note.ofJoining(request.fileName());
             return transfer.run(agent, prepare(destination, request.withReuse(reuse)), event -> {

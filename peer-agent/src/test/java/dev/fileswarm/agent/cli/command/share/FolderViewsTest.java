@@ -201,6 +201,18 @@ class FolderViewsTest {
     }
 
     @Test
+    void get_names_a_working_copy_elsewhere_unless_it_is_given_a_destination() {
+        assertThat(terminal(ben).run("get", "anna/docs", "-o", bens.toString()).err())
+                .doesNotContain("also have");
+        assertThat(terminal(ben).run("get", "anna/docs", "--into", "other").err())
+                .doesNotContain("also have");
+
+        assertThat(terminal(ben).onTerminal(400).run("get", "anna/docs").err())
+                .contains("you also have anna/docs in ", "get anna/docs -o /");
+        assertThat(terminal(ben).run("get", "anna/docs").err()).doesNotContain("also have");
+    }
+
+    @Test
     void offering_private_files_asks_a_person_and_warns_a_script() {
         String plan = annas.resolve("plan").toString();
         assertThat(terminal(anna).typing("\n").run("offer", plan).err())
