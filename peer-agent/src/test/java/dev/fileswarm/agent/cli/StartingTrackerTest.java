@@ -77,6 +77,18 @@ class StartingTrackerTest {
     }
 
     @Test
+    void the_advice_of_admin_keeps_its_options() {
+        assertThat(new CommandLineRunner(folder)
+                        .run("admin", "revoke", "typo", "--data", "my data")
+                        .err())
+                .contains("fileswarm admin --data 'my data' invitations");
+        assertThat(new CommandLineRunner(folder)
+                        .run("admin", "--data", "my data", "invitations")
+                        .err())
+                .contains("my data/operator-token");
+    }
+
+    @Test
     void admin_says_that_the_tracker_is_starting() throws IOException {
         CommandLineRunner operator = new CommandLineRunner(folder);
         Path data = Files.createDirectory(folder.resolve("data"));

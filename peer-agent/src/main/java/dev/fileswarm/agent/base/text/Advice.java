@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.base.text;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -124,6 +125,22 @@ public final class Advice {
                 kind == Kind.GENERAL ? more.kind : kind,
                 text + more.text,
                 Stream.concat(commands.stream(), moved).toList());
+    }
+
+    /** Inserts text after the name of each command of this name that the reader is to run. */
+    public Advice withOptions(String name, String options) {
+        if (options.isEmpty()) return this;
+        StringBuilder result = new StringBuilder(text);
+        List<Command> moved = new ArrayList<>();
+        for (Command original : commands) {
+            Command command = original.movedBy(result.length() - text.length());
+            moved.add(command);
+            String head = command.prefix() + name;
+            if (command.audience() == Audience.READER
+                    && command.name().equals(name)
+                    && text.startsWith(head, original.start())) result.insert(command.start() + head.length(), options);
+        }
+        return new Advice(kind, result.toString(), moved);
     }
 
     public Kind kind() {

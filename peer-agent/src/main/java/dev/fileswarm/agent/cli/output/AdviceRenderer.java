@@ -18,7 +18,8 @@ public record AdviceRenderer(Surroundings surroundings, GlobalOptions options) {
     private static final Set<String> WITHOUT_OPTIONS = Set.of("help", "completion");
     private static final Pattern SECRET = Pattern.compile("(#[^.,]*)[.][^,]*");
 
-    public String render(Advice advice) {
+    public String render(Advice given) {
+        Advice advice = given.withOptions("admin", options.ofAdmin);
         return advice.commands().isEmpty() || surroundings.answers().isPrompt()
                 ? advice.text()
                 : advice.text(this::prefix);

@@ -57,6 +57,9 @@ public class GlobalOptions {
             description = "Show help for a command.")
     boolean help;
 
+    /** Those with which {@code admin} has found its tracker, quoted for a shell, each after a space. Its advice repeats them. */
+    public String ofAdmin = "";
+
     /** The options as they would be typed, for another command with the same ones. */
     public final List<String> asArguments() {
         List<String> arguments = asArgumentsWithoutTracker();

@@ -1,11 +1,14 @@
 package dev.fileswarm.agent.cli.command.admin;
 
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
@@ -20,6 +23,7 @@ abstract class AdminAction extends Command {
     @Override
     protected final ExitStatus run() throws IOException, AgentException, InterruptedException {
         AdminCommand admin = spec.parent().commandLine().getCommand();
+        invocation().options().ofAdmin = typed("--data", admin.dataFolder) + typed("--token-file", admin.tokenFile);
         try (Operator operator = new Operator(invocation(), admin.tokenFile, admin.dataFolder)) {
             runAs(operator);
         } catch (TrackerProblemException e) {
@@ -27,6 +31,10 @@ abstract class AdminAction extends Command {
             throw Operator.rejected();
         }
         return ExitStatus.OK;
+    }
+
+    private static String typed(String option, @Nullable Path value) {
+        return value == null ? "" : " " + option + " " + ShellWord.of(value.toString());
     }
 
     /** The action's own options that the command line has. */
