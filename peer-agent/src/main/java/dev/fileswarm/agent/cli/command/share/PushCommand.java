@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -190,6 +191,8 @@ public final class PushCommand extends Command implements Resumable {
         String reused = reusedPath();
         Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
         watch.check(invocation());
+        if (name != null && followsExclude(name))
+            new RecipientQuestion(invocation()).afterExclude(source, name, dryRun, limits);
         if (!dryRun) {
             limits.requireSense();
             limits.requireNoAgent(agent());
@@ -248,6 +251,12 @@ public final class PushCommand extends Command implements Resumable {
         fields.putAll(rolloutOptions.await(invocation(), rollout, goal, !report.moved()));
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    private boolean followsExclude(String word) {
+        List<String> words = spec.commandLine().getParseResult().originalArgs();
+        return scan.exclude.stream()
+                .anyMatch(pattern -> Collections.indexOfSubList(words, List.of("--exclude", pattern, word)) >= 0);
     }
 
     @Override

@@ -21,7 +21,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Asks a person who seems to have named a recipient, as in {@code push review.pdf ben}, before every machine can read the files. */
+/**
+ * Asks a person whose operand seems to mean something else, before every machine can read the files: a recipient, as in
+ * {@code push review.pdf ben}, or a second path to exclude.
+ */
 @NullMarked
 record RecipientQuestion(Invocation invocation) {
     /** Fails unless the person wants a new public artifact of that name. */
@@ -34,6 +37,21 @@ record RecipientQuestion(Invocation invocation) {
                 "this makes an artifact named " + name + ", which every machine can read",
                 command + ShellWord.of(path),
                 name);
+    }
+
+    /** For a name that follows a pattern, as when a shell expands {@code --exclude *.log}. A script is only warned. */
+    void afterExclude(Path source, String name, boolean isDryRun, LimitOptions limits)
+            throws IOException, AgentException, InterruptedException {
+        Path typed = invocation.surroundings().workingFolder().resolve(name);
+        boolean isInSource = Files.exists(source.resolve(name)) || (typed.startsWith(source) && Files.exists(typed));
+        if (!isInSource || typed.equals(source) || (!isDryRun && artifactExists(name, limits))) return;
+        invocation
+                .output()
+                .warn(name + " is taken as the artifact's name, and is not left out; --exclude takes one pattern");
+        Confirmation confirmation = new Confirmation(invocation);
+        if (isDryRun || !confirmation.isInteractive() || confirmation.ask("Push anyway?")) return;
+        throw new CommandFailure(
+                ErrorCode.NOT_CONFIRMED, "nothing was pushed", "write --exclude " + ShellWord.of(name));
     }
 
     /** The same for {@code offer}, where a recipient is an operand that does not name a file. */

@@ -305,6 +305,18 @@ class PushRulesTest extends TwoWritersFixture {
     }
 
     @Test
+    void a_second_path_after_exclude_is_not_silently_the_name() {
+        String[] line = {"push", annas.toString(), "--exclude", "test", "train"};
+
+        assertThat(failed(annaTyping("n").run(line))).contains("Push anyway?", "--exclude train");
+        assertThat(ok(run(anna, new String[] {"--dry-run"}, line))).contains("train is taken as the artifact's name");
+        assertThat(ok(anna.run(line))).contains("train is taken as the artifact's name");
+        assertThat(ok(anna.run(line))).doesNotContain("is taken as");
+        assertThat(ok(anna.run("push", annas.toString(), "plan", "--exclude", "test")))
+                .doesNotContain("is taken as");
+    }
+
+    @Test
     void an_interrupted_push_says_that_it_is_published() throws Exception {
         ok(push(anna, annas, "--readers", "ben"));
         Files.writeString(annas.resolve("plan"), "second");
