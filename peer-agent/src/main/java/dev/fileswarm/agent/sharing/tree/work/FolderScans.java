@@ -19,7 +19,8 @@ public final class FolderScans {
             return ScanOptions.DEFAULT
                     .withExcludes(exclude)
                     .withLinks(links)
-                    .withOwnFiles(path -> OwnFiles.isOne(path) || LeftFile.isUnfinished(path));
+                    .withOwnFiles(path ->
+                            OwnFiles.isOne(path) || LeftFile.isUnfinished(path) || SubscribedFolders.isState(path));
         } catch (IllegalArgumentException e) {
             throw TreeProblems.badPattern(e);
         }

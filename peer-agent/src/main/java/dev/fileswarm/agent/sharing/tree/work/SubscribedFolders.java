@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.work;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,12 @@ public interface SubscribedFolders {
     record Found(String artifact, boolean isPrivate) {}
 
     Optional<Found> at(Path folder);
+
+    /** Whether the path is the folder with a subscription's records and logs. Reads the disk only if it has that name. */
+    static boolean isState(Path path) {
+        return path.toString().endsWith("/.fileswarm")
+                && (Files.exists(path.resolve("lock")) || Files.exists(path.resolve("state.json")));
+    }
 
     /** The folders above a path that may be subscribed ones. */
     static Stream<String> candidatesAbove(String path) {

@@ -317,6 +317,19 @@ class PushRulesTest extends TwoWritersFixture {
     }
 
     @Test
+    void the_state_of_a_subscribed_folder_is_left_out() throws Exception {
+        String other = "ben/open" + count;
+        ok(ben.run("push", bens.toString(), other));
+        ok(anna.run("subscribe", other + ":v1", "--into", annas.resolve("in").toString(), "--wait", "--timeout", "20"));
+        shell("mkdir annas/test/.fileswarm; touch annas/test/.fileswarm/mine");
+
+        assertThat(push(anna, annas, "--dry-run").out())
+                .contains("in/versions/v1/plan", "test/.fileswarm/mine")
+                .doesNotContain("in/.fileswarm");
+        ok(anna.run("unsubscribe", other + ":v1"));
+    }
+
+    @Test
     void an_interrupted_push_says_that_it_is_published() throws Exception {
         ok(push(anna, annas, "--readers", "ben"));
         Files.writeString(annas.resolve("plan"), "second");
