@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The unfinished download of one version is a source for the next. */
@@ -52,6 +53,22 @@ class OvertakenDownloadsTest extends SubscriberFixture {
         assertThat(report.wireBytes()).isLessThan(SIZE_BYTES * 2 / 5);
         assertThat(pushedPath.isEmpty() ? into.resolve("weights") : into).hasBinaryContent(weights);
         assertThat(folder).isDirectoryNotContaining("glob:**.part*");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ''", "weights, weights2"})
+    void a_version_that_only_renames_a_file_fetches_only_the_rest(String pushed, String pushedNext) throws Exception {
+        ArtifactVersion first = pushEdit(pushed);
+        fetch(request(first, into).pausedAfter(75));
+        Files.move(source.resolve("weights"), source.resolve("weights2"));
+        ArtifactVersion renamed = agents.push(source.resolve(pushedNext), "app").version();
+
+        FetchReport report = fetch(request(renamed, into));
+
+        assertThat(renamed.body()).isEqualTo(first.body());
+        assertThat(report.wireBytes()).isLessThan(SIZE_BYTES * 2 / 5);
+        assertThat(pushed.isEmpty() ? into.resolve("weights2") : into).hasBinaryContent(weights);
+        assertThat(Files.exists(into.resolve("weights"))).isFalse();
     }
 
     @Test

@@ -21,6 +21,7 @@ import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.SymbolicLinks;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.content.ChunkIndex;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +107,7 @@ public final class StagedTree implements PartData {
     public static StagedTree open(
             Path path,
             Path target,
-            Path indexFile,
+            Function<TreeId, Path> indexFiles,
             TreeSelection selection,
             @Nullable UntouchedFiles planned,
             @Nullable LinkPlan links,
@@ -114,13 +116,13 @@ public final class StagedTree implements PartData {
             throws IOException {
         StagingFolder staging = StagingFolder.open(path);
         if (staging.isResumed()) heartbeat.run();
-        TreeIndex whole = TreeIndex.open(indexFile);
+        TreeIndex whole = TreeIndex.open(indexFiles.apply(selection.id()));
         try {
             TreeIndex index = whole.at(selection.path()).orElseThrow(() -> new NoSuchFileException(selection.path()));
             UntouchedFiles untouched = planned == null ? UntouchedFiles.load(staging.untouched()) : planned;
             PathFilter written = untouched.written(selection.filter(index));
             Preflight.check(index, written, staging);
-            staging.select(index, selection);
+            staging.select(index, selection, written, indexFiles);
             Subtrees reused = reuse == null ? Subtrees.NONE : reuse.moveInto(staging.content());
             staging.prepare(index, reused.excludedFrom(written.entriesOf(index)), heartbeat);
             KeptData linked = links == null ? null : links.apply(index, staging, reused);

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The folder {@code .NAME.ID8.tree.part} beside the target or inside it, which only its owner can enter. It holds:
@@ -106,17 +108,26 @@ record StagingFolder(Path path, boolean isResumed) {
         return scratch;
     }
 
-    /** Creates {@link #content}. If an earlier run has left files of the same tree, those that are still selected are kept. */
-    void select(TreeIndex index, TreeSelection selection) throws IOException {
+    /**
+     * Creates {@link #content}. If an earlier run has left files of the same tree, those that are still selected are kept. Those of
+     * another tree get their new names, since that tree has the same body.
+     */
+    void select(TreeIndex index, TreeSelection selection, PathFilter written, Function<TreeId, Path> indexFiles)
+            throws IOException {
         Path selectionFile = selection();
         String wanted = describe(selection);
         String found = Files.exists(selectionFile)
                 ? new String(Files.readAllBytes(selectionFile), StandardCharsets.UTF_8)
                 : "";
         if (!found.equals(wanted)) {
+            Path former = scratch();
             if (found.startsWith(selection.root() + "\n")) deleteUnselected(index, selection.filter(index));
-            else Folders.deleteRecursively(content());
+            else if (Files.exists(content(), LinkOption.NOFOLLOW_LINKS)) Files.move(content(), former);
             PrivateFiles.writeUnsynced(selectionFile, wanted);
+            if (Files.exists(former, LinkOption.NOFOLLOW_LINKS)) {
+                takeRenamed(former, found.split("\n", 2)[0], index, written, indexFiles);
+                Folders.deleteRecursively(former);
+            }
         }
         if (!index.isSingleFile()) createFolder(content());
     }
@@ -137,6 +148,27 @@ record StagingFolder(Path path, boolean isResumed) {
                 detach(staged);
                 StagedFiles.resize(staged, file);
             }
+        }
+    }
+
+    /** Only saves bytes: a file that is not taken is fetched again, and one that is taken is verified. */
+    private void takeRenamed(
+            Path former, String formerRoot, TreeIndex index, PathFilter written, Function<TreeId, Path> indexFiles) {
+        try (TreeIndex formerIndex = TreeIndex.open(indexFiles.apply(TreeId.parse(formerRoot)))) {
+            for (TreeEntry entry : written.entriesOf(index)) {
+                if (!(entry instanceof TreeEntry.File file) || file.sizeBytes() == 0) continue;
+                for (TreeEntry.File earlier : formerIndex.filesIn(file.bodyOffset(), 1)) {
+                    Path from = BodyRange.locate(formerIndex, former, earlier);
+                    boolean isEqual =
+                            earlier.content().equals(file.content()) && earlier.isExecutable() == file.isExecutable();
+                    if (!isEqual || !Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS)) continue;
+                    Path to = BodyRange.locate(index, content(), file);
+                    Files.createDirectories(Objects.requireNonNull(to.getParent()));
+                    Files.move(from, to);
+                }
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            // the former index has left the cache, or the former download was of a path inside its tree
         }
     }
 

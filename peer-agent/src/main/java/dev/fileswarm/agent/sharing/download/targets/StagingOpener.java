@@ -41,7 +41,7 @@ record StagingOpener(
                 path -> StagedTree.open(
                         path,
                         request.target(),
-                        indexes.fileOf(request.tree()),
+                        id -> indexes.fileOf(id, request.tree().scope()),
                         selection,
                         untouched,
                         links,

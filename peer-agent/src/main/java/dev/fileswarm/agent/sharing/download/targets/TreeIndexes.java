@@ -2,6 +2,7 @@ package dev.fileswarm.agent.sharing.download.targets;
 
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.agent.peer.delta.BaseContent;
 import dev.fileswarm.agent.peer.delta.LocalBase;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -17,6 +18,7 @@ import dev.fileswarm.agent.sharing.tree.share.MetadataSource;
 import dev.fileswarm.agent.swarm.download.engine.DownloadPlan;
 import dev.fileswarm.agent.swarm.download.engine.DownloadTarget;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +53,10 @@ public final class TreeIndexes {
     /** Where the index is once it has been fetched. */
     Path fileOf(TreeRequest version) {
         return cache.fileOf(version);
+    }
+
+    Path fileOf(TreeId id, Scope scope) {
+        return cache.fileOf(id, scope);
     }
 
     /** Fetches and validates the index of a version, and returns its path. */

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.swarm.library.FileCheck;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -84,7 +85,11 @@ public final class IndexCache implements AutoCloseable {
 
     /** Where an index is once it has been fetched. */
     public Path fileOf(TreeRequest version) {
-        return folder.resolve(TreeId.parse(version.id()) + version.scope().suffix());
+        return fileOf(TreeId.parse(version.id()), version.scope());
+    }
+
+    public Path fileOf(TreeId id, Scope scope) {
+        return folder.resolve(id + scope.suffix());
     }
 
     /** Where a cut list is once it has been fetched. */

@@ -84,7 +84,14 @@ class LinkPlanTest {
     private void place() throws Exception {
         TreeSelection all = new TreeSelection(tree.id(), "", List.of(), List.of());
         try (StagedTree staged = StagedTree.open(
-                folder.resolve("staging"), target, metadata.index(), all, plan.untouched(), plan, null, () -> {})) {
+                folder.resolve("staging"),
+                target,
+                _ -> metadata.index(),
+                all,
+                plan.untouched(),
+                plan,
+                null,
+                () -> {})) {
             staged.verified(new ChunkIndex(0), Files.readAllBytes(metadata.blockHashes()));
             staged.complete(
                     manifest, ChunkSet.all(manifest.content().layout().chunkCount()), null, null, HashProgress.NONE);
