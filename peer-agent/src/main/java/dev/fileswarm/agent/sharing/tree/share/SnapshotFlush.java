@@ -80,11 +80,11 @@ final class SnapshotFlush {
         try {
             finish(HashProgress.NONE);
             return Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             onFailure.run();
             if (folder.isUnflushed())
                 log.warn("cannot flush {}; the next start verifies it: {}", folder.snapshot(), e.toString());
-            return Optional.of(e);
+            return Optional.of(e instanceof IOException failure ? failure : new IOException(e.getMessage(), e));
         }
     }
 

@@ -7,9 +7,13 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.SnapshotTarget;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import java.nio.file.ClosedFileSystemException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +53,16 @@ class SnapshotFlushTest {
 
         assertThat(hasFailed).isTrue();
         assertThat(folder.isUnflushed()).isTrue();
+    }
+
+    @Test
+    void an_unchecked_failure_is_reported_too(@TempDir Path other) throws Exception {
+        try (FileSystem closed = FileSystems.newFileSystem(other.resolve("store.zip"), Map.of("create", true))) {
+            flush = new SnapshotFlush(new CopyFolder(closed.getPath("/")));
+        }
+
+        assertThat(catchThrowable(this::finish)).hasRootCauseInstanceOf(ClosedFileSystemException.class);
+        assertThat(hasFailed).isTrue();
     }
 
     @Test
