@@ -155,7 +155,7 @@ class AgentPeopleTest {
 
     @Test
     void the_table_outlives_the_tracker_and_the_agent() throws Exception {
-        tracker.close();
+        tracker.away(true);
         anna.await(Notice.TrackerGone.class);
         assertThat(anna.people().table().rows()).extracting(FileRow::name).containsExactly("abc.txt");
         assertThat(anna.people().table().current()).isFalse();

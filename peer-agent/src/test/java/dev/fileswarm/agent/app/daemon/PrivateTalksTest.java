@@ -129,7 +129,7 @@ class PrivateTalksTest {
         anna.people().startPrivate("bob");
         tracker.emitOnline("anna");
         TestAgent.until("where anna is", () -> bob.people().table().online().contains("anna"));
-        tracker.close();
+        tracker.away(true);
         anna.await(Notice.TrackerGone.class);
         bob.await(Notice.TrackerGone.class);
 
@@ -204,7 +204,7 @@ class PrivateTalksTest {
         refused("blocked", AgentException.Kind.NOT_ALLOWED, () -> anna.people().startPrivate("bob"));
         refused("blocked", AgentException.Kind.NOT_ALLOWED, () -> bob.people().startPrivate("anna"));
 
-        tracker.close(); // now only bob's own list refuses
+        tracker.away(true); // now only bob's own list refuses
         anna.await(Notice.TrackerGone.class);
         bob.await(Notice.TrackerGone.class);
         assertThatThrownBy(() -> anna.people().startPrivate("bob")).isInstanceOf(AgentException.class);
