@@ -12,17 +12,9 @@ import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.fleet.subscription.Subscriptions;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
-import dev.fileswarm.agent.peer.transfer.Membership;
 import dev.fileswarm.agent.peer.transfer.PeerPool;
-import dev.fileswarm.agent.peer.transfer.PoolListeners;
-import dev.fileswarm.agent.peer.transfer.PoolSettings;
-import dev.fileswarm.agent.peer.transport.Lanes;
-import dev.fileswarm.agent.peer.transport.Listener;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.peer.transport.Traffic;
-import dev.fileswarm.agent.peer.transport.tcp.TcpSettings;
-import dev.fileswarm.agent.peer.transport.tcp.TcpTransport;
-import dev.fileswarm.agent.peer.transport.udp.DatagramTransport;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
@@ -75,7 +67,6 @@ import dev.fileswarm.agent.sharing.tree.watch.WatchTiming;
 import dev.fileswarm.agent.sharing.tree.watch.Watches;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
-import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -86,13 +77,11 @@ import dev.fileswarm.agent.tracker.presence.PresenceListeners;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /**
@@ -110,13 +99,9 @@ public final class Agent implements AgentService, AutoCloseable {
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private final String trackerId;
     private final Standing standing;
-    private final Library library;
     private final SharedFiles sharedFiles;
-    private final Meetings meetings = new Meetings();
     private final Traffic traffic = new Traffic(Clock.system());
-    private final Lanes lanes;
-    private final PeerPool pool;
-    private final Listener listener;
+    private final PeerNetwork network;
     private final Presence presence;
     private final HeldContent held;
     private final Artifacts artifacts;
@@ -126,12 +111,9 @@ public final class Agent implements AgentService, AutoCloseable {
     private final JobManager jobs;
     private final People people;
     private final EventFeed feed;
-    private final BanList bans;
-    private final Grants grants;
     private final Monitor monitor;
     private final ListingSender listings;
     private final Advertising advertising;
-    private final DuplicateIdentity duplicate;
 
     private Agent(AgentSettings settings, TrackerClient tracker, SessionKeeper sessions, AgentLog told)
             throws AgentException, IOException {
@@ -153,29 +135,39 @@ public final class Agent implements AgentService, AutoCloseable {
             ChatPins pins = new ChatPins(knownPeers, trackerId, told);
             this.people = opened.add(new People(settings.name(), settings.home(), tracker, catalogue, pins, told));
             this.feed = opened.add(EventFeed.start(tracker));
-            this.bans = new BanList(catalogue, tracker);
-            this.grants = opened.add(new Grants(tracker.artifacts(), cluster.key(), catalogue));
+            BanList bans = new BanList(catalogue, tracker);
+            Grants grants = opened.add(new Grants(tracker.artifacts(), cluster.key(), catalogue));
             ContentNames names = new ContentNames(this::sharedAs);
             Sharing sharing = new Sharing(told, names);
-            this.library = new Library(sharing);
+            Library library = new Library(sharing);
             this.sharedFiles = opened.add(new SharedFiles(catalogue, library, sharing));
             OfferSync offers = new OfferSync(tracker, settings.name(), sharedFiles);
             this.standing = new Standing(sessions, told, offers, bans);
             told.useNames(names::of);
             Timers timers = opened.add(Timers.start("agent timers"));
-            TcpTransport transport = new TcpTransport(identity, TcpSettings.standard(), timers, traffic);
-            this.lanes = lanes();
-            this.pool = opened.add(pool(cluster, identity, told, transport, timers));
-            opened.add(people.start(pool, timers, feed));
-            bans.onChange(pool::blocksChanged);
-            grants.onChange(pool::grantChanged);
-            this.duplicate = new DuplicateIdentity(settings.name(), identity.key(), transport, Clock.system());
-            this.listener = opened.add(listen(transport));
-            this.advertising = new Advertising(settings, tracker, pool, listener.port());
+            Meetings meetings = new Meetings();
+            this.network = PeerNetwork.open(
+                    settings,
+                    tracker,
+                    identity,
+                    cluster,
+                    new PeerNetwork.Users(standing, grants, bans, people, feed, library, meetings, told),
+                    traffic,
+                    timers,
+                    opened);
+            PeerPool pool = network.pool();
+            DuplicateIdentity duplicate = network.duplicate();
+            this.advertising =
+                    new Advertising(settings, tracker, pool, network.listener().port());
             PresenceListener heard =
                     new PresenceListeners(duplicate, standing, grants, feed, people.heartbeats(), advertising);
-            this.presence =
-                    opened.add(Presence.start(tracker, identity(identity, cluster), System.currentTimeMillis(), heard));
+            Presence.Identity self = new Presence.Identity(
+                    settings.name(),
+                    new OwnSigner(identity),
+                    network.ports(settings),
+                    settings.joinSecrets(),
+                    trackerId);
+            this.presence = opened.add(Presence.start(tracker, self, System.currentTimeMillis(), heard));
             people.watch(presence);
             sharing.connect(presence.announcer(), pool, offers);
             WorkBudget work = new WorkBudget(System::nanoTime);
@@ -249,7 +241,7 @@ public final class Agent implements AgentService, AutoCloseable {
 
     /** The TCP port that peers reach it at. */
     public int tcpPort() {
-        return listener.port();
+        return network.listener().port();
     }
 
     /** Live details for the web page. */
@@ -287,7 +279,7 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     private Offering offering() {
-        return new Offering(held.shares(), duplicate);
+        return new Offering(held.shares(), network.duplicate());
     }
 
     private int runningDownloads() {
@@ -322,15 +314,15 @@ public final class Agent implements AgentService, AutoCloseable {
                 tracker.url(),
                 trackerId,
                 standing.state(),
-                listener.port(),
-                lanes.port() == 0 ? null : (Integer) lanes.port(),
+                network.listener().port(),
+                network.lanes().port() == 0 ? null : (Integer) network.lanes().port(),
                 sharedFiles.count(),
                 runningDownloads(),
-                pool.peers().size(),
-                pool.uploadedBytes(),
+                network.pool().peers().size(),
+                network.pool().uploadedBytes(),
                 ProcessHandle.current().pid(),
                 settings.home().toString(),
-                duplicate.isDetected() ? true : null,
+                network.duplicate().isDetected() ? true : null,
                 AgentVersion.CURRENT);
     }
 
@@ -407,7 +399,8 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public RolloutsService rollouts() {
-        return new OwnSource(tracker, held.trees(), pool, duplicate, settings.name()).rollouts(feed.watches());
+        return new OwnSource(tracker, held.trees(), network.pool(), network.duplicate(), settings.name())
+                .rollouts(feed.watches());
     }
 
     @Override
@@ -488,55 +481,6 @@ public final class Agent implements AgentService, AutoCloseable {
     void recheckFiles() {
         sharedFiles.recheck();
         jobs.retryAfterDiskFailures();
-    }
-
-    private Listener listen(TcpTransport transport) throws IOException, AgentException {
-        try {
-            return transport.listen(
-                    settings.bind().orElse(null),
-                    settings.tcp().first(),
-                    settings.tcp().last(),
-                    duplicate.watching(pool::accept));
-        } catch (BindException e) {
-            throw ErrorCode.PORT_UNAVAILABLE.exception(
-                    e.getMessage(), "choose other ports with --port-range, or with \"port-range\" in config.toml");
-        }
-    }
-
-    private Lanes lanes() {
-        Optional<DatagramTransport> udp = UdpLanes.open(settings, traffic);
-        return udp.isPresent() ? opened.add(udp.get()) : Lanes.NONE;
-    }
-
-    private PeerPool pool(
-            KnownCluster cluster, PeerIdentity identity, AgentLog told, TcpTransport transport, Timers timers) {
-        return new PeerPool(
-                new Membership(
-                        cluster.trackerId(),
-                        settings.name(),
-                        identity.key(),
-                        cluster.key(),
-                        standing::credential,
-                        grants),
-                name -> people.blockList().isBlocked(name) || bans.isBanned(name),
-                (content, scope) -> library.find(content, scope).orElse(null),
-                transport,
-                lanes,
-                new PoolListeners(told, people.links(), meetings),
-                PoolSettings.standard(settings.software(), settings.compression()),
-                tracker.clock(),
-                timers);
-    }
-
-    private Presence.Identity identity(PeerIdentity identity, KnownCluster cluster) {
-        return new Presence.Identity(
-                settings.name(),
-                new OwnSigner(identity),
-                new SignOn.ListenPorts(
-                        settings.tcp().reachedAt(listener.port()),
-                        settings.udp().reachedAt(lanes.port())),
-                settings.joinSecrets(),
-                cluster.trackerId());
     }
 
     private List<SharedEntry> sharedAs(ContentId content) {
