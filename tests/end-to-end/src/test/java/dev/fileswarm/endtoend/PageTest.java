@@ -37,6 +37,7 @@ class PageTest {
             3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 200 200]>> endobj
             trailer <</Root 1 0 R>>
             """;
+    private static final String MEETING = "Lab Meeting März <b>";
     private static final String ROW = "[role=row]";
 
     @TempDir
@@ -89,6 +90,42 @@ class PageTest {
             browser.await("body", "The agent is not running");
             looks.assertAll();
         }
+    }
+
+    @Test
+    void an_owner_looks_after_a_folder_on_the_page() throws IOException {
+        Browser.require();
+        try (Network own = Network.start(folder);
+                Browser started = Browser.start(folder.resolve("browser"))) {
+            network = own;
+            browser = started;
+            pete = network.home("pete");
+            network.peer("pete");
+            browser.open(pete.run("page", "--no-browser").expect(0).out().strip());
+
+            pushUnderFolderName();
+            assertThat(browser.consoleErrors()).isEmpty();
+            looks.assertAll();
+        }
+    }
+
+    private void pushUnderFolderName() throws IOException {
+        browser.click("nav a", "Sharing");
+        assertThat(proposedName(network.folder(".Plan: 50%"))).isEqualTo("Plan_ 50_");
+        browser.confirm("Cancel");
+        Path meeting = network.file(MEETING + "/minutes.txt", 100, 1).getParent();
+        assertThat(proposedName(meeting)).isEqualTo(MEETING);
+        browser.click("dialog button", "Push");
+        browser.await("dialog code", "fileswarm get 'pete/" + MEETING + ":v1'");
+        browser.confirm("Done");
+    }
+
+    /** Leaves the form of "Push a folder" open. */
+    private String proposedName(Path path) {
+        browser.click("button", "Push a folder");
+        pick(path);
+        browser.click("dialog button", "Choose this folder");
+        return browser.await("dialog input[name=name]").getDomProperty("value");
     }
 
     private void chooseFolderAndLimit() throws IOException {

@@ -17,10 +17,12 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,12 +121,23 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         api.query("served", this::served);
         api.stream("offers", Offer.class, (offer, events, _) -> offer(offer, events::accept));
         api.stream("offers/private", PrivateOffer.class, (offer, events, _) -> offerPrivately(offer, events::accept));
+        api.call("pushes/name", String.class, SharingRoutes::proposeName);
         api.stream(
                 "pushes/preview",
                 Push.class,
                 (push, events, _) -> agent.trees().previewPush(requestFor(push), _ -> {}, events::accept));
         api.stream("pushes", Push.class, (push, events, _) -> push(push, events::accept));
         api.call("withdrawals", Selection.class, this::withdraw);
+    }
+
+    /** The base name, as for {@code push}. Where that command would refuse it, the nearest valid name. */
+    private static String proposeName(String path) throws AgentException {
+        String name = Objects.toString(FolderListing.absolute(path).normalize().getFileName(), "");
+        try {
+            return new ArtifactName(name).value();
+        } catch (IllegalArgumentException e) {
+            return OfferNames.artifact(name, 1);
+        }
     }
 
     private Withdrawal withdraw(Selection selection) throws AgentException, IOException {

@@ -15,7 +15,7 @@ import { TaskDialog } from '/page/sharing/task.js';
 
 /**
  * @typedef {{onUpdate: (copy: WorkingCopy) => void, onClose: () => void}} Props `onUpdate` replaces the dialog with that of an update
- * @typedef {{path: string, own?: WorkingCopy}} Source
+ * @typedef {{path: string, name: string, own?: WorkingCopy}} Source `name` is the proposed one
  */
 
 /** @type {PushOptions} */
@@ -44,12 +44,13 @@ export function PushDialog({ onUpdate, onClose }) {
 export async function sourceAt(path) {
   /** @type {WorkingCopy[]} */
   const copies = (await post('folders/at', path)).filter(isRoot);
-  return { path, own: copies.find((candidate) => candidate.isPrivate) ?? copies.at(0) };
+  const own = copies.find((candidate) => candidate.isPrivate) ?? copies.at(0);
+  return { path, own, name: own ? targetOf(own) : await post('pushes/name', path) };
 }
 
 /** @param {Props & {source: Source}} props */
-export function PushForm({ source: { path, own }, onUpdate, onClose }) {
-  const [request, setRequest] = useState({ path, name: own ? targetOf(own) : suggestName(path), message: '', readers: '', watch: false });
+export function PushForm({ source: { path, name, own }, onUpdate, onClose }) {
+  const [request, setRequest] = useState({ path, name, message: '', readers: '', watch: false });
   const [options, setOptions] = useState(own?.lastPush ?? DEFAULT_OPTIONS);
   const [isStarted, setStarted] = useState(false);
   const [nameProblem, setNameProblem] = useState('');
@@ -163,24 +164,14 @@ function pushOutcome({ version, created, cached, summary: { likelySecrets, restr
     <${Notice} tone="success" title=${created ? `Pushed ${reference}` : `Unchanged since ${reference}`}>
       ${count(version.files, 'file')}, ${size(version.size)}. ${version.attributes.private ? 'Only its readers can' : 'Other machines'} get it with this command.
     <//>
-    <${Command} text=${isWatched ? `fileswarm subscribe ${shellWord(target)} --into ${shellWord(version.name)}` : `fileswarm get ${reference}`} />
+    <${Command} text=${isWatched ? `fileswarm subscribe ${shellWord(target)} --into ${shellWord(version.name)}` : `fileswarm get ${shellWord(reference)}`} />
     ${isWatched && html`<p>The agent now pushes every change, also after a restart. Machines that subscribe get each version.</p>`}
     ${!snapshot && !isWatched && RISKY_EDITS[cached] && html`<p class="muted">Editing ${RISKY_EDITS[cached]} can make this version unavailable from this machine.</p>`}
     ${incomplete.count > 0 &&
     html`<${Notice} tone="warning" title="These files look incomplete"><span class="wrap">${incomplete.paths.join(', ')}</span><//>`}
     ${secretCount > 0 &&
     html`<${Notice} tone="warning" title=${`${count(secretCount, 'file')} may hold secrets`}>
-      <span class="wrap">${[...likelySecrets.paths, ...restricted.paths].join(', ')}. To take the version back, run <code>fileswarm rm --force ${reference}</code>.</span>
+      <span class="wrap">${[...likelySecrets.paths, ...restricted.paths].join(', ')}. To take the version back, run <code>fileswarm rm --force ${shellWord(reference)}</code>.</span>
     <//>`}
   `;
-}
-
-/**
- * Reduces a folder's name to the characters that an artifact's name may have.
- *
- * @param {string} path
- */
-function suggestName(path) {
-  const name = path.split('/').findLast(Boolean) ?? '';
-  return name.toLowerCase().replace(/[^a-z0-9._-]+/g, '-').replace(/^[._-]+|[._-]+$/g, '');
 }
