@@ -104,6 +104,7 @@ class PageTest {
             browser.open(pete.run("page", "--no-browser").expect(0).out().strip());
 
             pushUnderFolderName();
+            updateUnservedFolder();
             assertThat(browser.consoleErrors()).isEmpty();
             looks.assertAll();
         }
@@ -118,6 +119,22 @@ class PageTest {
         browser.click("dialog button", "Push");
         browser.await("dialog code", "fileswarm get 'pete/" + MEETING + ":v1'");
         browser.confirm("Done");
+    }
+
+    private void updateUnservedFolder() throws IOException {
+        Path meeting = folder.resolve("files/" + MEETING);
+        Path other = network.file("other/agenda.txt", 100, 2).getParent();
+        network.peer("paula");
+        pete.run("writers", MEETING, "add", "paula").expect(0);
+        network.home("paula").run("push", other.toString(), "pete/" + MEETING).expect(0);
+        pete.run("withdraw", meeting.toString()).expect(0);
+        proposedName(meeting);
+        browser.click("dialog button", "Push");
+        browser.await("dialog button", "Push anyway");
+        browser.click("dialog button", "Update");
+        browser.click("dialog button", "Keep both");
+        browser.confirm("Done");
+        assertThat(meeting.resolve("agenda.txt")).exists();
     }
 
     /** Leaves the form of "Push a folder" open. */

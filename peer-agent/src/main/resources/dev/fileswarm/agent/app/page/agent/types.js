@@ -58,7 +58,7 @@
  * @typedef {{origin: 'offered' | 'pushed' | 'snapshot' | 'downloaded', isTree: boolean, isComplete: boolean, name: string,
  *   content: string, size: number, path: string}} Served
  * @typedef {{exclude: string[], links: 'INSIDE_ONLY' | 'KEEP_OUTSIDE' | 'FOLLOW', snapshot: boolean}} PushOptions
- * @typedef {{path: string, artifact: string, tag: string, parts: {path: string, include: string[], exclude: string[]}[],
+ * @typedef {{path: string, artifact: string, tag: string, parts: {version: number, path: string, include: string[], exclude: string[]}[],
  *   isPrivate: boolean, lastPush: ?PushOptions}} WorkingCopy
  * @typedef {{name: string, path: string, artifact: string, copies: {reference: string, path: string}[], workingCopy: ?WorkingCopy,
  *   versions: number[], isPrivate: ?boolean, readers: ?string[], writers: ?string[], edited: ?number, tagVersion: ?number,

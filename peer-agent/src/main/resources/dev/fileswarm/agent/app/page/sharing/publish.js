@@ -6,12 +6,12 @@ import { count, shellWord, size } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
 import { html, useState } from '/kit/preact.js';
 import { Notice } from '/kit/status.js';
-import { get, post } from '/page/agent/api.js';
+import { post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Picker } from '/page/picker.js';
 import { TaskDialog } from '/page/sharing/task.js';
 
-/** @import { PushOptions, ServedFolder, Version, WorkingCopy } from '/page/agent/types.js' */
+/** @import { PushOptions, Tag, Version, WorkingCopy } from '/page/agent/types.js' */
 
 /**
  * @typedef {{onUpdate: (copy: WorkingCopy) => void, onClose: () => void}} Props `onUpdate` replaces the dialog with that of an update
@@ -120,9 +120,9 @@ export function PushTask(props) {
  * @param {{copy: WorkingCopy, onUpdate: Props['onUpdate']}} props
  */
 export function UpdateButton({ copy, onUpdate }) {
-  /** @type {ServedFolder[] | undefined} */
-  const folders = usePoll((signal) => get('folders', signal), Infinity).data;
-  const isBehind = folders?.some(({ workingCopy, artifact, hasNewer }) => hasNewer && workingCopy?.path === copy.path && artifact === copy.artifact);
+  /** @type {Tag[] | undefined} */
+  const tags = usePoll((signal) => post('artifact', copy.artifact, { signal }), Infinity).data?.tags;
+  const isBehind = tags?.some((tag) => tag.name === copy.tag && copy.parts.some((part) => part.version < tag.version));
   return isBehind && html`<button type="button" onClick=${() => onUpdate(copy)}>Update</button>`;
 }
 
