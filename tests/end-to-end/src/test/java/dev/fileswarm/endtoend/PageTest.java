@@ -105,6 +105,7 @@ class PageTest {
 
             pushUnderFolderName();
             updateUnservedFolder();
+            chooseSnapshots();
             assertThat(browser.consoleErrors()).isEmpty();
             looks.assertAll();
         }
@@ -135,6 +136,22 @@ class PageTest {
         browser.click("dialog button", "Keep both");
         browser.confirm("Done");
         assertThat(meeting.resolve("agenda.txt")).exists();
+    }
+
+    private void chooseSnapshots() throws IOException {
+        for (int version = 1; version <= 3; version++) {
+            Path data = network.file("data/table.csv", 100, version).getParent();
+            pete.run("push", data.toString(), "--snapshot").expect(0);
+        }
+        browser.reload();
+        browser.click("button[aria-label='Stop sharing pete/data:v3']");
+        browser.await("dialog", "pete/data:v1");
+        assertThat(browser.texts("dialog label:has(:checked)")).containsExactly("pete/data:v3");
+        browser.click("dialog label", "pete/data:v1");
+        checkLook("agent-stop");
+        browser.confirm("Stop sharing");
+        browser.await("body", "Stopped sharing 2 items");
+        assertThat(pete.run("shares").out()).contains("pete/data:v2").doesNotContain("pete/data:v1", "pete/data:v3");
     }
 
     /** Leaves the form of "Push a folder" open. */

@@ -17,10 +17,11 @@ import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
 import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
 /** @import { Served, ServedFolder, WorkingCopy } from '/page/agent/types.js' */
+/** @import { StopSharing } from '/page/sharing/stop.js' */
 
 const INTERVAL_MILLIS = 10_000;
 
-/** @param {{copies: Served[], query: string, reload: () => void, stopSharing: (items: Served[]) => Promise<void>}} props */
+/** @param {{copies: Served[], query: string, reload: () => void, stopSharing: StopSharing}} props */
 export function Folders({ copies, query, reload, stopSharing }) {
   const self = useAgent().status.name.toLowerCase();
   const { folders, error, refresh } = useFolders(copies);
@@ -40,6 +41,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
   function actions(folder, isNarrow) {
     const { name, workingCopy: copy, writers } = folder;
     const reference = referenceOf(folder);
+    const versions = folder.versions.map((number) => `${folder.artifact}:v${number}`);
     const mayPush = writers?.some((writer) => writer.toLowerCase() === self) ?? true;
     const isOwn = (/** @type {Served} */ item) => folder.copies.some(({ reference, path }) => reference === item.name && path === item.path);
     /** @type {(label: string, icon: string, type: typeof PushAgainDialog) => unknown} */
@@ -51,7 +53,7 @@ export function Folders({ copies, query, reload, stopSharing }) {
       ${copy && mayPush && isRoot(copy) && button('Push again', 'upload', PushAgainDialog)} ${copy && button('Update', 'download', UpdateDialog)}
       ${copy && !isNarrow && html`<a class="button small" href=${linkTo(folder)} aria-label=${`History of ${name}`}>History</a>`}
       ${!isNarrow && reference && html`<${ShareButtons} item=${{ name, reference, paths: [] }} compact />`}
-      <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${name}`} action=${() => stopSharing(copies.filter(isOwn))} />
+      <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${name}`} action=${() => stopSharing(copies.filter(isOwn), versions)} />
     `;
   }
 

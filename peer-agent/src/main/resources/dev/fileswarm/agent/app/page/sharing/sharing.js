@@ -1,6 +1,5 @@
 // The Sharing view: everything that this machine serves, and its subscriptions.
 
-import { confirmAction } from '/kit/dialog.js';
 import { count, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
 import { Name } from '/kit/name.js';
@@ -20,16 +19,14 @@ import { Links } from '/page/links/list.js';
 import { Folders } from '/page/sharing/folders.js';
 import { OfferDialog } from '/page/sharing/offer.js';
 import { PushDialog } from '/page/sharing/publish.js';
+import { chooseWithdrawn } from '/page/sharing/stop.js';
 import { Subscriptions } from '/page/sharing/subscriptions.js';
 import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
 import { Watches } from '/page/sharing/watches.js';
 import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
 /** @import { Served, Watch, WorkingCopy } from '/page/agent/types.js' */
-
-/** @typedef {Pick<Served, 'origin' | 'isTree' | 'name' | 'path'>} Withdrawn */
-
-const MAX_NAMED = 5;
+/** @import { StopSharing } from '/page/sharing/stop.js' */
 
 /** @type {Record<string, {label: string, tone: string}>} */
 const ORIGINS = {
@@ -94,9 +91,10 @@ function Shared({ items, reload, onPush }) {
   }, [items, query]);
   const chosen = useMemo(() => rows.filter((item) => selected.has(keyOf(item))), [rows, selected]);
 
-  /** @param {Withdrawn[]} withdrawn */
-  async function stopSharing(withdrawn) {
-    if (!(await confirmWithdrawal(withdrawn, items, watches))) return;
+  /** @type {StopSharing} */
+  async function stopSharing(candidates, meant = []) {
+    const withdrawn = await chooseWithdrawn(candidates, meant, items, watches);
+    if (withdrawn.length === 0) return;
     const paths = new Set(withdrawn.map((item) => (item.origin === 'snapshot' ? item.name : item.path)));
     const stopped = await post('withdrawals', { paths: [...paths] });
     toast(`Stopped sharing ${count(stopped.count, 'item')}.`);
@@ -147,36 +145,7 @@ function Shared({ items, reload, onPush }) {
 }
 
 /**
- * @param {Withdrawn[]} withdrawn
- * @param {Served[]} all
- * @param {Watch[]} watches
- */
-function confirmWithdrawal(withdrawn, all, watches) {
-  // The agent withdraws by path, which covers everything below a folder.
-  const folders = withdrawn.filter((item) => item.isTree && item.origin !== 'snapshot').map((item) => `${item.path}/`);
-  const named = new Set(withdrawn);
-  const below = all.filter(
-    (item) => !named.has(item) && item.origin !== 'snapshot' && folders.some((folder) => `${item.path}/`.startsWith(folder)),
-  );
-  const ended = watches.filter((watch) => folders.some((folder) => `${watch.path}/`.startsWith(folder)));
-  const sentences = [
-    withdrawn.length <= MAX_NAMED && `Machines will no longer get ${withdrawn.map((item) => item.name).join(', ')} from this machine.`,
-    below.length > 0 && `This includes ${count(below.length, 'other item')} in the same folder.`,
-    ended.length > 0 && `${ended.map((watch) => watch.artifact).join(', ')} will no longer be kept current.`,
-    withdrawn.some((item) => item.origin === 'snapshot')
-      ? 'A snapshot is deleted, and may be the last copy of its version.'
-      : 'The files stay on disk.',
-  ];
-  return confirmAction({
-    title: `Stop sharing ${count(withdrawn.length, 'item')}?`,
-    text: sentences.filter(Boolean).join(' '),
-    action: 'Stop sharing',
-    danger: true,
-  });
-}
-
-/**
- * @param {(items: Served[]) => Promise<void>} stopSharing
+ * @param {StopSharing} stopSharing
  * @returns {import('/kit/table.js').Column<Served>[]}
  */
 function columnsFor(stopSharing) {

@@ -1,0 +1,73 @@
+// The question before this machine stops sharing files or folders.
+
+import { confirmAction } from '/kit/dialog.js';
+import { count } from '/kit/format.js';
+import { naturalOrder } from '/kit/order.js';
+import { html, useState } from '/kit/preact.js';
+
+/** @import { Served, Watch } from '/page/agent/types.js' */
+
+/**
+ * @typedef {Pick<Served, 'origin' | 'isTree' | 'name' | 'path'>} Withdrawn
+ * @typedef {(candidates: Withdrawn[], meant?: string[]) => Promise<void>} StopSharing
+ */
+
+const MAX_NAMED = 5;
+
+/**
+ * Asks for confirmation, and which of the snapshots to delete.
+ *
+ * @param {Withdrawn[]} candidates
+ * @param {string[]} meant the versions that the user's button names, whose snapshots are selected at first
+ * @param {Served[]} all
+ * @param {Watch[]} watches
+ * @returns {Promise<Withdrawn[]>} empty if the user cancels
+ */
+export async function chooseWithdrawn(candidates, meant, all, watches) {
+  const inPlace = candidates.filter((item) => item.origin !== 'snapshot');
+  const snapshots = candidates.filter((item) => item.origin === 'snapshot').sort((a, b) => naturalOrder(b.name, a.name));
+  let deleted = snapshots.filter((item) => meant.includes(item.name));
+
+  function Question() {
+    const [chosen, setChosen] = useState(deleted);
+    /** @param {Withdrawn[]} items */
+    function choose(items) {
+      deleted = items;
+      setChosen(items);
+    }
+    /** @param {Withdrawn} item */
+    const toggle = (item) => choose(chosen.includes(item) ? chosen.filter((other) => other !== item) : [...chosen, item]);
+    return html`<div class="stack">
+      <p>${consequences([...inPlace, ...chosen], all, watches)}</p>
+      ${snapshots.length > 0 && html`<p>The selected snapshots are deleted, and each may be the last copy of its version. The others are still served.</p>`}
+      ${snapshots.length > MAX_NAMED && html`<button type="button" class="small" onClick=${() => choose(snapshots)}>Select all</button>`}
+      ${snapshots.map((item) => html`<label class="option"><input type="checkbox" checked=${chosen.includes(item)} onChange=${() => toggle(item)} /><bdi>${item.name}</bdi></label>`)}
+    </div>`;
+  }
+  const title = snapshots.length > 0 ? 'Stop sharing this folder?' : `Stop sharing ${count(inPlace.length, 'item')}?`;
+  const isConfirmed = await confirmAction({ title, text: html`<${Question} />`, action: 'Stop sharing', danger: true });
+  return isConfirmed ? [...inPlace, ...deleted] : [];
+}
+
+/**
+ * @param {Withdrawn[]} withdrawn
+ * @param {Served[]} all
+ * @param {Watch[]} watches
+ */
+function consequences(withdrawn, all, watches) {
+  if (withdrawn.length === 0) return 'Nothing is selected.';
+  // The agent withdraws by path, which covers everything below a folder, and a snapshot by its name.
+  const folders = withdrawn.filter((item) => item.isTree && item.origin !== 'snapshot').map((item) => `${item.path}/`);
+  const isCovered = (/** @type {{path: string}} */ { path }) => folders.some((folder) => `${path}/`.startsWith(folder));
+  const named = new Set(withdrawn);
+  const snapshots = withdrawn.filter((item) => item.origin === 'snapshot').map((item) => item.name);
+  const below = all.filter((item) => !named.has(item) && item.origin !== 'snapshot' && isCovered(item));
+  const ended = watches.filter((watch) => isCovered(watch) || snapshots.includes(`${watch.artifact}:v${watch.version}`));
+  const sentences = [
+    withdrawn.length <= MAX_NAMED && `Machines will no longer get ${withdrawn.map((item) => item.name).join(', ')} from this machine.`,
+    below.length > 0 && `This includes ${count(below.length, 'other item')} in the same folder.`,
+    ended.length > 0 && `${ended.map((watch) => watch.artifact).join(', ')} will no longer be kept current.`,
+    'Your own files stay on disk.',
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
