@@ -106,6 +106,7 @@ class PageTest {
             pushUnderFolderName();
             updateUnservedFolder();
             chooseSnapshots();
+            removeArtifact();
             assertThat(browser.consoleErrors()).isEmpty();
             looks.assertAll();
         }
@@ -152,6 +153,23 @@ class PageTest {
         browser.confirm("Stop sharing");
         browser.await("body", "Stopped sharing 2 items");
         assertThat(pete.run("shares").out()).contains("pete/data:v2").doesNotContain("pete/data:v1", "pete/data:v3");
+    }
+
+    private void removeArtifact() {
+        browser.open(browser.url().replaceFirst("#.*", "#/browse/pete/data?version=2"));
+        browser.await("main", "Download v2");
+        browser.click(".view-header button", "Remove");
+        browser.confirm("Remove only v2");
+        browser.await("main", "Download v3");
+        assertThat(pete.run("versions", "data").out()).contains("v1", "v3").doesNotContain("v2");
+
+        browser.click(".view-header button", "Remove");
+        assertThat(browser.await("dialog").getText()).contains("2 versions").doesNotContain("Remove only");
+        browser.confirm("Remove all");
+        browser.await(ROW, MEETING);
+        assertThat(pete.run("versions", "data").status()).isNotZero();
+        assertThat(pete.run("history", "data").out()).doesNotContain("v1", "v3");
+        assertThat(folder.resolve("files/data/table.csv")).exists();
     }
 
     /** Leaves the form of "Push a folder" open. */

@@ -77,6 +77,13 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
     /** How many items were withdrawn, and what other machines can still download. */
     record Withdrawal(int count, List<String> stillServed) {}
 
+    /** One of this machine's artifacts, or only one untagged version of it. */
+    record Removal(String artifact, @Nullable Long version) {
+        Removal {
+            if (artifact.contains(":")) throw new IllegalArgumentException("not an artifact's name");
+        }
+    }
+
     /** Absolute paths, and the concerns that the user has accepted. */
     record Offer(List<String> paths, @Nullable List<String> accepted) {
         Offer {
@@ -128,6 +135,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 (push, events, _) -> agent.trees().previewPush(requestFor(push), _ -> {}, events::accept));
         api.stream("pushes", Push.class, (push, events, _) -> push(push, events::accept));
         api.call("withdrawals", Selection.class, this::withdraw);
+        api.action("removals", Removal.class, this::remove);
     }
 
     /** The base name, as for {@code push}. Where that command would refuse it, the nearest valid name. */
@@ -147,6 +155,12 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 monitor.stillServed(selection.paths(), withdrawn).stream()
                         .map(Advice::text)
                         .toList());
+    }
+
+    /** Like {@code rm}, it also erases what this machine's history has of it. */
+    private void remove(Removal removal) throws AgentException, IOException, InterruptedException {
+        String reference = removal.artifact() + (removal.version() == null ? "" : ":v" + removal.version());
+        agent.history().forget(agent.trees().remove(reference, /* untag= */ false));
     }
 
     private List<Served> served() throws AgentException, IOException {

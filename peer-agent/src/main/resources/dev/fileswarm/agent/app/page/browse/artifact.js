@@ -11,6 +11,7 @@ import { post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { Changes } from '/page/browse/changes.js';
 import { HeldContents, LocalState } from '/page/browse/local-state.js';
+import { RemoveButton } from '/page/browse/remove.js';
 import { ShareButtons } from '/page/browse/share.js';
 import { startDownloads } from '/page/browse/start.js';
 import { Tree } from '/page/browse/tree.js';
@@ -34,8 +35,8 @@ export function ArtifactView({ owner, name }) {
   const [isSubscribing, setSubscribing] = useState(false);
   const [showsWriters, setShowsWriters] = useState(false);
   const artifact = `${owner}/${name}`;
-  const { data, error } = usePoll((signal) => post('artifact', artifact, { signal }), INTERVAL_MILLIS, [artifact]);
-  const held = useHeld(artifact).data;
+  const { data, error, refresh } = usePoll((signal) => post('artifact', artifact, { signal }), INTERVAL_MILLIS, [artifact]);
+  const { data: held, refresh: refreshHeld } = useHeld(artifact);
   const versions = useMemo(() => joinVersions(data?.versions ?? [], held?.versions ?? []), [data, held]);
   const header = html`<${ViewHeader} title=${artifact} crumbs=${CRUMBS} />`;
   if (!data && !(error && versions.length > 0)) return html`${header}<${Pending} what="the artifact" error=${error} />`;
@@ -58,6 +59,7 @@ export function ArtifactView({ owner, name }) {
   const linkToFile = (path, target) => href(['browse', owner, name, path], { version: target?.number, copy });
   const copies = held?.copies.filter(isRoot) ?? [];
   const tab = params.get('tab') ?? '';
+  const isOwn = version.owner.toLowerCase() === agent.status.name.toLowerCase();
   const isLatest = tags.some((tag) => tag.name === 'latest' && tag.version === version.number);
   const item = { name, reference: `${artifact}:v${version.number}`, tag: isLatest ? 'latest' : undefined, paths: [] };
   const tabs = [
@@ -74,7 +76,8 @@ export function ArtifactView({ owner, name }) {
       badge=${html`<${LocalState} content=${version.body} />`}
     >
       <${ShareButtons} item=${{ ...item, reference: [item.reference, params.get('path')].filter(Boolean).join('/') }} />
-      ${version.owner.toLowerCase() === agent.status.name.toLowerCase() && html`<button type="button" onClick=${() => setShowsWriters(true)}>Writers</button>`}
+      ${isOwn && html`<button type="button" onClick=${() => setShowsWriters(true)}>Writers</button>`}
+      ${isOwn && data && html`<${RemoveButton} version=${version} versions=${data.versions} tags=${tags} refresh=${() => Promise.all([refresh(), refreshHeld()])} />`}
       <button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>
       ${version.isListed && html`<${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>`}
     <//>
