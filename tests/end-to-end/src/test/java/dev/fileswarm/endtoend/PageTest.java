@@ -107,6 +107,8 @@ class PageTest {
             updateUnservedFolder();
             chooseSnapshots();
             removeArtifact();
+            showVersionWithoutCopy();
+            loseTracker();
             assertThat(browser.consoleErrors()).isEmpty();
             looks.assertAll();
         }
@@ -170,6 +172,29 @@ class PageTest {
         assertThat(pete.run("versions", "data").status()).isNotZero();
         assertThat(pete.run("history", "data").out()).doesNotContain("v1", "v3");
         assertThat(folder.resolve("files/data/table.csv")).exists();
+    }
+
+    private void showVersionWithoutCopy() throws IOException {
+        Path notes = network.file("notes/a.txt", 100, 1).getParent();
+        pete.run("push", notes.toString()).expect(0);
+        pete.run("withdraw", notes.toString()).expect(0);
+        browser.open(browser.url().replaceFirst("#.*", "#/browse/pete/notes"));
+        assertThat(browser.await("main", "No machine online serves all of v1").getText())
+                .doesNotContain("Complete");
+    }
+
+    private void loseTracker() {
+        network.tracker().close();
+        browser.await("body", "Not connected to the tracker");
+        browser.reload();
+        assertThat(browser.await("main", "Pushed by pete").getText())
+                .contains("Tags unknown")
+                .doesNotContain("No tag");
+        browser.click("nav a", "Browse");
+        assertThat(browser.await("main", "The list is not available").getText())
+                .doesNotContain("Nothing is shared", "0 artifacts");
+        browser.click("nav a", "Machines");
+        assertThat(browser.await("main", "Everyone").getText()).doesNotContain("0 other machines");
     }
 
     /** Leaves the form of "Push a folder" open. */

@@ -88,9 +88,9 @@ function viewOf(section, [first, second, third]) {
  * @param {AgentState} agent
  * @param {?Error} error
  */
-function banner({ status }, error) {
+function banner({ status, isConnected }, error) {
   if (error) return html`<${ConnectionLost} error=${error} />`;
-  if (status.trackerState === 'connected') return null;
+  if (isConnected) return null;
   return html`<${Notice} tone="warning" title="Not connected to the tracker">
     ${sentence(status.trackerState)} Running transfers continue, and the agent keeps trying. If this lasts, run
     ${' '}<code>fileswarm doctor</code>.
@@ -109,11 +109,10 @@ function ConnectionLost({ error }) {
 }
 
 /** @param {{agent: AgentState, isLost: boolean}} props */
-function Status({ agent: { status, traffic }, isLost }) {
+function Status({ agent: { isConnected, traffic }, isLost }) {
   if (isLost) return html`<${Badge} tone="danger">Stopped<//>`;
-  const isOnline = status.trackerState === 'connected';
   return html`<div class="agent-status">
-    <${Badge} tone=${isOnline ? 'success' : 'warning'}>${isOnline ? 'Online' : 'Offline'}<//>
+    <${Badge} tone=${isConnected ? 'success' : 'warning'}>${isConnected ? 'Online' : 'Offline'}<//>
     <span class="rate">
       <${Icon} name="arrow-down" /><span class="visually-hidden">Download</span> ${rate(traffic.downBytesPerSecond)}
     </span>

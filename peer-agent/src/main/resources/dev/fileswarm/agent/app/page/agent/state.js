@@ -11,7 +11,7 @@ import { get } from '/page/agent/api.js';
  * Rates in bytes per second at one moment.
  *
  * @typedef {{atMillis: number, down: number, up: number, byDownload: Map<string, number>}} Sample
- * @typedef {Now & {samples: Sample[], refresh: () => void}} AgentState
+ * @typedef {Now & {isConnected: boolean, samples: Sample[], refresh: () => void}} AgentState `isConnected`: to the tracker
  */
 
 export const HISTORY_MILLIS = 60_000;
@@ -48,7 +48,7 @@ export function useAgentPolling() {
     INTERVAL_MILLIS,
     [],
   );
-  return { agent: data ? { ...data, samples: samples.current, refresh } : null, error: error ?? null };
+  return { agent: data ? { ...data, isConnected: data.status.trackerState === 'connected', samples: samples.current, refresh } : null, error: error ?? null };
 }
 
 /**

@@ -45,6 +45,7 @@ export function ArtifactView({ owner, name }) {
   const tags = data?.tags ?? [];
   const wanted = Number(params.get('version')) || (tags.find((tag) => tag.name === 'latest')?.version ?? versions[0]?.number);
   const version = versions.find((candidate) => candidate.number === wanted);
+  if (!version && !data) return html`${header}<${Pending} what="the version" error=${error} />`;
   if (!version) {
     return html`${header}
       <${Empty} icon="package" title="No such version">
@@ -60,6 +61,7 @@ export function ArtifactView({ owner, name }) {
   const copies = held?.copies.filter(isRoot) ?? [];
   const tab = params.get('tab') ?? '';
   const isOwn = version.owner.toLowerCase() === agent.status.name.toLowerCase();
+  const online = agent.isConnected ? version.completeCopies : null;
   const isLatest = tags.some((tag) => tag.name === 'latest' && tag.version === version.number);
   const item = { name, reference: `${artifact}:v${version.number}`, tag: isLatest ? 'latest' : undefined, paths: [] };
   const tabs = [
@@ -84,9 +86,9 @@ export function ArtifactView({ owner, name }) {
     <${Readers} artifact=${artifact} />
     <${Availability} version=${version} />
     <${Stats}>
-      <${Stat} label="Version" value=${`v${version.number}`} hint=${tagsOf(version, tags).join(', ') || 'No tag'} />
+      <${Stat} label="Version" value=${`v${version.number}`} hint=${tagsOf(version, tags).join(', ') || (data ? 'No tag' : 'Tags unknown')} />
       <${Stat} label="Size" value=${size(version.size)} hint=${count(version.files, 'file')} />
-      <${Stat} label="Copies online" value=${version.completeCopies === null ? '–' : number(version.completeCopies)} tone=${version.completeCopies === 0 ? 'danger' : undefined} hint="Complete" />
+      <${Stat} label="Copies online" value=${online === null ? '–' : number(online)} tone=${online === 0 ? 'danger' : undefined} hint=${online === null ? 'Unknown' : 'Machines with all of it'} />
       <${Stat} label=${`Pushed by ${pushedBy(version)}`} value=${ago(version.time)} hint=${moment(version.time)} />
     <//>
     <${Tabs} label="Artifact" items=${tabs} />

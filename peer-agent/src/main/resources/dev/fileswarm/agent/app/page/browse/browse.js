@@ -96,6 +96,7 @@ export function BrowseView() {
   const rows = useMemo(() => (kind ? found.filter((row) => kind === (row.version ? 'artifacts' : 'files')) : found), [found, kind]);
   const chosen = useMemo(() => rows.filter((row) => selected.has(row.key)), [rows, selected]);
   const totals = useMemo(() => totalsOf(found), [found]);
+  const isCurrent = agent.isConnected && !artifacts.error;
 
   async function downloadChosen() {
     await startDownloads(agent, chosen.map(wantedOf));
@@ -110,9 +111,11 @@ export function BrowseView() {
   }));
   const showsPaths = query !== '' && (kind === '' || kind === 'paths');
   const showsRows = kind !== 'paths' && !(showsPaths && pathCount && rows.length === 0);
+  const summary = isCurrent ? totals : 'As last seen, and perhaps incomplete';
+  const subtitle = showsRows ? summary : 'Files inside pushed folders';
 
   return html`
-    <${ViewHeader} title="Browse" subtitle=${files.data && (showsRows ? totals : 'Files inside pushed folders')}><${DownloadFolder} /><//>
+    <${ViewHeader} title="Browse" subtitle=${files.data && subtitle}><${DownloadFolder} /><//>
     <${Tabs} label="Kinds" items=${tabs} />
     <div class="toolbar">
       <${SearchField} label="Search files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
@@ -120,7 +123,7 @@ export function BrowseView() {
       html`<${ActionButton} kind="primary" icon="download" action=${downloadChosen}>Download ${chosen.length} selected<//>`}
     </div>
     ${isTruncated && html`<${Notice} tone="info">The tracker has more files than this list holds. A search covers all of them.<//>`}
-    ${files.data && artifacts.error && html`<${Pending} what="artifacts" error=${artifacts.error} />`}
+    ${files.data && agent.isConnected && artifacts.error && html`<${Pending} what="artifacts" error=${artifacts.error} />`}
     ${!files.data || (all.length === 0 && !artifacts.data && !artifacts.error)
       ? html`<${Pending} what="files" error=${files.error} />`
       : showsRows &&
@@ -136,16 +139,24 @@ export function BrowseView() {
               selected=${selected}
               onSelect=${setSelected}
               onOpen=${(/** @type {Row} */ row) => row.version && navigate(linkTo(row.version))}
-              empty=${query
-                ? html`<${Empty} icon="search" title="No artifact or offer matches">Try fewer words. Files are listed only while their owner is online.<//>`
-                : html`<${Empty} icon="folder" title="Nothing is shared yet">
-                    <a href=${href(['sharing'])}>Share a file or folder</a>, or run <code>fileswarm push FOLDER</code> on another machine.
-                  <//>`}
+              empty=${html`<${NoRows} isCurrent=${isCurrent} isFiltered=${Boolean(query || all.length)} />`}
             />
           <//>
         <//>`}
     ${showsPaths && html`<${PathResults} search=${paths} />`}
   `;
+}
+
+/** @param {{isCurrent: boolean, isFiltered: boolean}} props */
+function NoRows({ isCurrent, isFiltered }) {
+  const sharing = href(['sharing']);
+  if (!isCurrent) {
+    return html`<${Empty} icon="offline" title="The list is not available">It needs the tracker. <a href=${sharing}>Sharing</a> lists what this machine has.<//>`;
+  }
+  if (isFiltered) return html`<${Empty} icon="search" title="No artifact or offer matches">Try fewer words, or another tab. Files are listed only while their owner is online.<//>`;
+  return html`<${Empty} icon="folder" title="Nothing is shared yet">
+    <a href=${sharing}>Share a file or folder</a>, or run <code>fileswarm push FOLDER</code> on another machine.
+  <//>`;
 }
 
 /** @param {{row: Row, isNarrow: boolean}} props */

@@ -47,7 +47,9 @@ export function FileCopies({ content, owners, isNarrow }) {
 
 /** @param {{copies: ?number, isNarrow?: boolean}} props */
 export function Copies({ copies, isNarrow = false }) {
+  const { isConnected } = useAgent();
   if (copies === null) return '';
+  if (!isConnected) return isNarrow ? '' : 'Unknown';
   if (copies === 0) return html`<${Badge} tone="danger">${isNarrow ? 'No copy online' : 'None'}<//>`;
   return isNarrow ? `${copies} online` : String(copies);
 }

@@ -27,7 +27,7 @@ const MAX_LISTED = 200;
 
 /** @param {{tab?: string, peer?: string}} props */
 export function PeopleView({ tab, peer }) {
-  const { status } = useAgent();
+  const { status, isConnected } = useAgent();
   /** @type {{data?: ?People, error?: ?Error, refresh: () => void}} */
   const { data, error, refresh } = usePoll((signal) => get('people', signal), INTERVAL_MILLIS, []);
   const showsActivity = tab === 'activity';
@@ -37,7 +37,7 @@ export function PeopleView({ tab, peer }) {
   ];
   const others = data?.online.filter((name) => name !== status.name);
   const header = html`
-    <${ViewHeader} title="Machines" subtitle=${others && `${count(others.length, 'other machine')} online`} />
+    <${ViewHeader} title="Machines" subtitle=${isConnected && others && `${count(others.length, 'other machine')} online`} />
     <${Tabs} label="Machines" items=${tabs} />
   `;
   if (showsActivity) return html`${header}<${ActivityLog} />`;
@@ -79,12 +79,14 @@ function Contacts({ contacts, open }) {
 /** @param {{contact: Contact, isOpen: boolean}} props */
 function ContactLink({ contact, isOpen }) {
   const unread = contact.messages.filter((message) => message.unreadNotice !== null).length;
-  const presence = contact.isOnline ? 'Online' : 'Offline';
+  const { isConnected } = useAgent();
+  const known = contact.isOnline ? 'Online' : 'Offline';
+  const presence = isConnected ? known : 'Presence unknown';
   return html`<li>
     <a href=${linkTo(contact.key)} aria-current=${isOpen ? 'page' : undefined}>
       ${contact.key === EVERYONE
         ? html`<${Icon} name="people" />`
-        : html`<span class=${`presence ${contact.isOnline ? 'is-online' : ''}`} role="img" aria-label=${presence} title=${presence} />`}
+        : html`<span class=${`presence ${isConnected && contact.isOnline ? 'is-online' : ''}`} role="img" aria-label=${presence} title=${presence} />`}
       <span class="truncate grow">${contact.name}</span>
       ${contact.isBlocked && html`<${Badge} tone="danger">Blocked<//>`}
       ${contact.hasPrivateLink && html`<${Badge} tone="success" icon="lock">Private<//>`}
