@@ -208,8 +208,15 @@ class PageRoutesTest {
 
     @Test
     void a_request_without_its_fields_is_refused() throws Exception {
-        for (String route :
-                List.of("downloads", "downloads/tree", "downloads/cancel", "tree", "copies", "pushes", "removals", "messages")) {
+        for (String route : List.of(
+                "downloads",
+                "downloads/tree",
+                "downloads/cancel",
+                "tree",
+                "copies",
+                "pushes",
+                "removals",
+                "messages")) {
             assertThat(status(page.inSession("/api/page/" + route).POST(OpenPage.json(Map.of()))))
                     .as(route)
                     .isEqualTo(400);

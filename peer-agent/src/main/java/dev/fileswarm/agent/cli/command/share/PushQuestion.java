@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.model.Strategy;
-import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.command.Confirmation;
