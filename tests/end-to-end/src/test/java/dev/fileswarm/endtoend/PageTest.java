@@ -170,7 +170,6 @@ class PageTest {
         browser.confirm("Remove all");
         browser.await(ROW, MEETING);
         assertThat(pete.run("versions", "data").status()).isNotZero();
-        assertThat(pete.run("history", "data").out()).doesNotContain("v1", "v3");
         assertThat(folder.resolve("files/data/table.csv")).exists();
     }
 

@@ -68,7 +68,7 @@ record DraftCompletion(PositionalFile draft, IndexHeader header, IndexOutline ou
 
     private static void flush(ByteBuffer buffer, OutputStream out) throws IOException, InterruptedException {
         if (Thread.interrupted()) throw new InterruptedException("writing an index");
-        out.write(buffer.array(), 0, buffer.position());
+        out.write(buffer.array(), buffer.arrayOffset(), buffer.position());
         buffer.clear();
     }
 }

@@ -162,6 +162,7 @@ class SpareTest extends SubscriberFixture {
 
     /** As a program does that the agent cannot see. */
     @MustBeClosed
+    @SuppressWarnings("StreamResourceLeak") // the check does not see through the cast
     private SecureDirectoryStream<Path> hold(String path) throws IOException {
         return (SecureDirectoryStream<Path>) Files.newDirectoryStream(version(2).resolve(path));
     }

@@ -79,7 +79,8 @@ public record Spare(Path path) {
 
     void remember(Path version, FolderStamps stamps) {
         try {
-            for (Path folder : List.of(Objects.requireNonNull(path.getParent()), path)) {
+            Path parent = Objects.requireNonNull(path.getParent());
+            for (Path folder : List.of(parent, path)) {
                 if (!Files.isDirectory(folder)) Files.createDirectory(folder);
             }
             stamps.write(stampsFile(version));
