@@ -5774,9 +5774,7 @@ paths:
     get:
       description: "Lists the contents that any peer offers or holds, online or offline,\
         \ sorted by id. Use `prefix` to expand an abbreviated id. The contents of\
-        \ private artifacts are listed too, without names. Without a token and without\
-        \ `prefix`, only offered contents are listed. A page may be short although\
-        \ more follow: continue until `next` is null."
+        \ private artifacts are listed too, without names."
       operationId: listContents
       parameters:
       - description: "The start of a content id, at least 8 hex digits."

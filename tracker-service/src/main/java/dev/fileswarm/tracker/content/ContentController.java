@@ -35,10 +35,9 @@ class ContentController {
     @Operation(
             operationId = "listContents",
             summary = "List contents",
-            description = "Lists the contents that any peer offers or holds, online or offline, sorted by id. Use"
-                    + " `prefix` to expand an abbreviated id. The contents of private artifacts are listed too, without names."
-                    + " Without a token and without `prefix`, only offered contents are listed. A page may be short"
-                    + " although more follow: continue until `next` is null.")
+            description =
+                    "Lists the contents that any peer offers or holds, online or offline, sorted by id. Use"
+                            + " `prefix` to expand an abbreviated id. The contents of private artifacts are listed too, without names.")
     @GetMapping
     Page<ContentView> list(
             @Parameter(description = "The start of a content id, at least 8 hex digits.", example = "b283788f")
@@ -52,7 +51,6 @@ class ContentController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         String behind = Cursor.CONTENTS.key(after);
-        if (prefix == null && !caller.signedIn()) return contents.listOffered(behind, limit, blocks.sightOf(caller));
         return contents.list(
                 prefix == null ? "" : prefix.toLowerCase(Locale.ROOT), behind, limit, blocks.sightOf(caller));
     }

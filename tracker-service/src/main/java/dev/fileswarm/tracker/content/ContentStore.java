@@ -47,7 +47,7 @@ class ContentStore {
     /** By id. {@code after} may be null. */
     List<ContentDocument> page(String prefix, String after, int count) {
         Criteria id = where("_id").lt(prefix + BEHIND_ALL);
-        if (after == null || after.compareTo(prefix) < 0) id.gte(prefix);
+        if (after == null) id.gte(prefix);
         else id.gt(after);
         return mongo.find(OneAnswer.of(count, Query.query(id).with(Sort.by("_id"))), ContentDocument.class);
     }

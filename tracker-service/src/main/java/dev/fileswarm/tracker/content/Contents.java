@@ -116,16 +116,6 @@ public class Contents {
                 page.next());
     }
 
-    /**
-     * Leaves out what is only held, since that may be private. It pages through the offers, so that no cursor has such an id. A
-     * content with several offers makes its page shorter.
-     */
-    Page<ContentView> listOffered(String after, int limit, Sight reader) {
-        Page<String> page = Page.cut(offers.contents(after, limit + 1), limit, Cursor.CONTENTS::behind);
-        return new Page<>(
-                describe(page.items().stream().distinct().map(ContentId::parse).toList(), reader), page.next());
-    }
-
     private List<ContentView> describe(List<ContentId> ids, Sight reader) {
         HolderCounts counts = holders.getIfAvailable();
         Map<ContentId, HolderCounts.Count> online = counts == null ? Map.of() : counts.online(ids, reader);

@@ -126,15 +126,6 @@ class OfferStore implements StoreIndexes {
         return mongo.find(query, OfferDocument.class);
     }
 
-    /** The content of each offer, in the order of the contents' ids, behind {@code after}, which may be null. */
-    List<String> contents(String after, int count) {
-        Query query =
-                Query.query(where("content").gt(after == null ? "" : after)).with(Sort.by("content"));
-        return mongo.find(OneAnswer.of(count, query), OfferDocument.class).stream()
-                .map(OfferDocument::content)
-                .toList();
-    }
-
     /** Those of the contents that somebody offers. */
     Set<String> offered(Collection<String> contents) {
         return new HashSet<>(mongo.findDistinct(

@@ -7,7 +7,6 @@ import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestContents;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
-import dev.fileswarm.tracker.shared.Cursor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -129,29 +128,6 @@ class ContentsTest {
                 .names("prefix");
         api().get("/api/v1/contents?prefix=zzzzzzzzz").isProblem(400, "validation-failed");
         api().get("/api/v1/contents").is(200);
-    }
-
-    @Test
-    void strangers_cannot_enumerate_contents_without_an_offer() {
-        TestPeer ann = peer("ann");
-        String root = TestContents.freshRoot();
-        String first = root + "-1";
-        String held = root + "-2";
-        String last = root + "-3";
-        OffersTest.offer(ann, OffersTest.offer(first, "a"), OffersTest.offer(first, "b"), OffersTest.offer(last, "a"))
-                .is(200);
-        announce(ann, 1, held, "complete").is(200);
-        String list = "/api/v1/contents?after=";
-        String start = Cursor.CONTENTS.behind(root);
-
-        assertThat(ids(list + start)).startsWith(first, last);
-        assertThat(ann.api().get(list + start).is(200).json().toString()).contains(held);
-        String next = api().get(list + start + "&limit=1").is(200).text("next");
-        assertThat(Cursor.CONTENTS.key(next)).isEqualTo(first);
-        assertThat(ids(list + next + "&limit=1")).containsExactly(last);
-        // A command without a name expands an abbreviated id.
-        assertThat(ids("/api/v1/contents?prefix=" + root.substring(0, 8))).contains(held);
-        assertThat(ids(list + start + "&prefix=" + "f".repeat(64))).isEmpty();
     }
 
     private List<String> ids(String path) {
