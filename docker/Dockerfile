@@ -35,13 +35,13 @@ FROM base AS tracker
 COPY --from=build /out/full /opt/fileswarm
 # The management port, 8421, needs no token and stays on loopback unless --management-bind opens it.
 EXPOSE 8420
-HEALTHCHECK --interval=5s --timeout=4s --start-period=60s --retries=3 CMD ["/opt/fileswarm/health", "tracker"]
+HEALTHCHECK --interval=5s --timeout=4s --start-period=180s --retries=3 CMD ["/opt/fileswarm/health", "tracker"]
 ENTRYPOINT ["/opt/fileswarm/bin/fileswarm", "tracker"]
 CMD ["--bind", "0.0.0.0", "--data", "/data/tracker"]
 
 FROM base AS peer
 COPY --from=build /out/agent /opt/fileswarm
 EXPOSE 7000/tcp 7000/udp
-HEALTHCHECK --interval=5s --timeout=4s --start-period=60s --retries=3 CMD ["/opt/fileswarm/health", "peer"]
+HEALTHCHECK --interval=5s --timeout=4s --start-period=180s --retries=3 CMD ["/opt/fileswarm/health", "peer"]
 ENTRYPOINT ["/opt/fileswarm/bin/fileswarm"]
 CMD ["peer", "--port-range", "7000-7000"]
