@@ -78,7 +78,8 @@ public final class Exchange {
             String segment = decode(encoded.replace("+", "%2B"))
                     .orElseThrow(() -> new Refusal(400, "the path has a malformed escape", "write % as %25"));
             if (segment.isEmpty() || segment.equals(".") || segment.equals("..") || segment.contains("\0")) {
-                throw new Refusal(400, "the path has an empty name, \".\", \"..\" or a NUL", "");
+                throw new Refusal(
+                        400, "the path has an empty name, \".\", \"..\" or a NUL", "leave those out of the URL");
             }
             segments.add(segment);
         }

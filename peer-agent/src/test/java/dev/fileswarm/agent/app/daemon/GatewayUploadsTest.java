@@ -182,6 +182,11 @@ class GatewayUploadsTest {
     }
 
     @Test
+    void a_refused_path_gets_advice() throws Exception {
+        assertThat(send("PUT", link + "a/../x", "").body()).contains("\ntry: ");
+    }
+
+    @Test
     void a_taken_name_gets_a_number_and_no_link_is_followed() throws Exception {
         Files.createSymbolicLink(folder.resolve("up"), folder.getParent());
         Files.createSymbolicLink(folder.resolve("x.sh"), folder.resolveSibling("outside"));
