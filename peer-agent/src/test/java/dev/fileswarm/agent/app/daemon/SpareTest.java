@@ -112,6 +112,17 @@ class SpareTest extends SubscriberFixture {
     }
 
     @Test
+    void the_same_holds_if_the_first_try_fails_before_it_has_a_chunk() throws Exception {
+        Files.delete(source.resolve("weights"));
+        rollOut("three");
+        Path padding = Files.createLink(folder.resolve("padding"), version(3).resolve("padding/f0"));
+        edit(version(3).resolve("work/a/a/a/a"), "edited");
+        rollOut("four");
+        assertLikeNew();
+        assertThat(Files.isSameFile(padding, version(4).resolve("padding/f0"))).isTrue();
+    }
+
+    @Test
     void a_folder_that_was_moved_away_and_linked_keeps_its_files() throws Exception {
         Path moved = Files.move(version(2).resolve("work"), folder.resolve("moved"));
         Files.createSymbolicLink(version(2).resolve("work"), moved);

@@ -186,6 +186,7 @@ public final class VersionStore {
                 return download(wanted, version, base, downloader);
             } catch (KeptFileDamagedException e) {
                 log.info("{} is staged again, after examining every file: {}", wanted.reference(), e.getMessage());
+                folder.spare().forget(folder.rootOf(base.get()));
             }
         }
         try {

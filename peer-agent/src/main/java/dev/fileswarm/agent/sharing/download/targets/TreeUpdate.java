@@ -122,7 +122,7 @@ final class TreeUpdate implements AutoCloseable {
     private void planLinks() throws IOException {
         TreeRequest.HardLinks wanted = download.tree().hardLinks();
         if (wanted == null) return;
-        // What an earlier run has staged is not known well enough, and that run may have failed on an edited file.
+        // What an earlier run has staged is not known well enough.
         if (wanted.spare() != null
                 && index.entryCount() >= Spare.MIN_ENTRIES
                 && !request.left().exists()
