@@ -45,7 +45,7 @@ public interface DownloadsService {
     /**
      * Ends downloads for good, and takes them off the list.
      *
-     * @param delete whether what came of unfinished ones is deleted, also of those that were cancelled earlier; a later download goes on with it otherwise
+     * @param delete whether to delete the partial data, including that of earlier cancellations. Otherwise a later download reuses it
      * @return how they stood before
      */
     List<DownloadStatus> cancel(List<String> files, boolean delete) throws AgentException, IOException;
