@@ -65,6 +65,13 @@ public final class AgentClient {
         return address().filter(BackgroundAgent::isStartedHere).map(address -> new LocalApiClient(address).agent());
     }
 
+    /** The running agent, if this or another command has started it in the background. */
+    Optional<AgentService> startedByCommand() throws IOException {
+        return address()
+                .filter(address -> BackgroundAgent.isStartedByCommand(address, invocation.home()))
+                .map(address -> new LocalApiClient(address).agent());
+    }
+
     /** Starts an agent in the background if necessary, which keeps running. */
     public AgentService start() throws IOException, InterruptedException {
         return start(LimitOptions.NONE);

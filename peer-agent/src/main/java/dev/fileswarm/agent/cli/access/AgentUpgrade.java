@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
-import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -52,7 +51,7 @@ public final class AgentUpgrade {
         Optional<LocalApiAddress> outdated =
                 invocation.agent().address().filter(address -> address.revision() < LocalApiAddress.REVISION);
         if (outdated.isEmpty()) return false;
-        List<String> arguments = backgroundArguments(outdated.get().pid(), invocation.home());
+        List<String> arguments = backgroundArguments(outdated.get(), invocation.home());
         if (arguments.isEmpty()) return false;
         Limits limits = stop(outdated.get(), invocation.home());
         invocation.output().note("restarting the agent, which was of an earlier release");
@@ -85,17 +84,16 @@ public final class AgentUpgrade {
                         .and("\""));
     }
 
-    /** Returns the arguments of this user's background agent, which is known by writing to the home's log. Empty for any other. */
-    private static List<String> backgroundArguments(long pid, Home home) {
-        Path process = Path.of("/proc", Long.toString(pid));
+    /** Returns the arguments of this user's background agent. Empty for any other. */
+    private static List<String> backgroundArguments(LocalApiAddress address, Home home) {
+        if (!BackgroundAgent.isStartedByCommand(address, home)) return List.of();
+        Path commandLine = Path.of("/proc", Long.toString(address.pid()), "cmdline");
         try {
-            if (!Files.isSameFile(process.resolve("fd/1"), home.file(HomeFile.AGENT_LOG))
-                    || !Files.getOwner(process).equals(Files.getOwner(Path.of("/proc/self")))) return List.of();
-            return Stream.of(Files.readString(process.resolve("cmdline")).split("\0"))
+            return Stream.of(Files.readString(commandLine).split("\0"))
                     .dropWhile(word -> !word.equals("peer"))
                     .toList();
         } catch (IOException e) {
-            return List.of(); // it has ended, it is another user's, or this is not Linux
+            return List.of(); // it has ended, or this is not Linux
         }
     }
 }

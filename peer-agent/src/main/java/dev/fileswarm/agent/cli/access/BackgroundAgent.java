@@ -106,6 +106,18 @@ public final class BackgroundAgent {
         return STARTED.contains(address.pid());
     }
 
+    /** Whether a command of this user started the agent. A terminal, a container or a service manager owns any other. */
+    static boolean isStartedByCommand(LocalApiAddress address, Home home) {
+        if (isStartedHere(address)) return true;
+        Path process = Path.of("/proc", Long.toString(address.pid()));
+        try {
+            return Files.isSameFile(process.resolve("fd/1"), home.file(HomeFile.AGENT_LOG))
+                    && Files.getOwner(process).equals(Files.getOwner(Path.of("/proc/self")));
+        } catch (IOException e) {
+            return false; // it has ended, it is another user's, or this is not Linux
+        }
+    }
+
     /** Whether a call failed because its agent has exited. */
     public static boolean hasEnded(IOException failure) {
         return failure instanceof AgentEndedException || failure instanceof ConnectException;

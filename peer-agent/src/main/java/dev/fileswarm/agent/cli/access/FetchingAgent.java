@@ -10,6 +10,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The agent for a call when none is running: one of this process, or one in the background where this process would be slow.
@@ -37,13 +38,15 @@ final class FetchingAgent {
         try {
             return call.make(agent);
         } finally {
-            stopUnlessNeeded(agent);
+            stopUnlessNeeded();
         }
     }
 
-    private static void stopUnlessNeeded(AgentService agent) throws IOException, AgentException {
+    /** A service manager may have started its agent first, and that one must keep running. */
+    private void stopUnlessNeeded() throws IOException, AgentException {
+        Optional<AgentService> agent = invocation.agent().startedByCommand();
         try {
-            agent.stopUnlessNeeded();
+            if (agent.isPresent()) agent.get().stopUnlessNeeded();
         } catch (AgentEndedException | ConnectException e) {
             // somebody else has stopped it
         }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -132,6 +133,22 @@ class BackgroundAgentTest {
                         .isEqualTo(alice.home().toRealPath());
             } finally {
                 alice.run("stop");
+            }
+        }
+    }
+
+    @Test
+    void a_download_stops_the_background_agent_that_it_started() throws Exception {
+        try (FakeTracker tracker = FakeTracker.start()) {
+            CommandLineRunner alice = new CommandLineRunner(folder).with("FILESWARM_TRACKER", tracker.url());
+            alice.run("register", "alice");
+            try (Invocation invocation = new Invocation(alice.surroundings(), new GlobalOptions())) {
+                long pid = new FetchingAgent(invocation, LimitOptions.NONE)
+                        .inBackgroundAgent(agent -> agent.status().pid());
+
+                await().until(() -> ProcessHandle.of(pid).isEmpty());
+            } finally {
+                alice.endAgents();
             }
         }
     }
