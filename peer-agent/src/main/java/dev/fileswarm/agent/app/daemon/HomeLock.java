@@ -58,8 +58,11 @@ public final class HomeLock implements AutoCloseable {
         void run() throws IOException;
     }
 
-    /** Takes a shared lock, so that two commands that look at once do not take each other for an agent. Returns whether it was free. */
-    private static boolean runIfFree(Path lockFile, Action action) throws IOException {
+    /**
+     * Takes a shared lock, so that two commands that look at once do not take each other for an agent. Threads take turns, because
+     * Java refuses a second lock within a process. Returns whether it was free.
+     */
+    private static synchronized boolean runIfFree(Path lockFile, Action action) throws IOException {
         try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.READ);
                 FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
             if (free == null) return false;
