@@ -101,6 +101,11 @@ public final class Demo implements AutoCloseable {
         return isIdentical;
     }
 
+    /** After {@link #run}, gives a link with which a browser searches and downloads Anna's folder. */
+    public void showGuestPage() throws IOException, InterruptedException, AgentException {
+        say("guest page", publisher().linkForGuests());
+    }
+
     private DemoProcess start(String name, String... arguments) throws IOException {
         DemoProcess process = DemoProcess.start(name, launcher, home(name), arguments);
         processes.add(process);

@@ -2,12 +2,15 @@ package dev.fileswarm.agent.cli.demo;
 
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.RolloutsService;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.gateway.LinkRequest;
+import dev.fileswarm.agent.service.gateway.MirrorOptions;
 import dev.fileswarm.agent.service.rollout.Requirement;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
 import dev.fileswarm.agent.service.rollout.WaitLimit;
@@ -18,11 +21,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** Makes the calls of {@code push --wait --rollback-on-failure} one at a time, so that the demo can describe each step. */
+/** Makes the publisher's calls, such as those of {@code push --wait --rollback-on-failure}, one at a time, so that the demo can describe each. */
 @NullMarked
 record DemoPublisher(AgentService agent, String artifact, Duration timeout) {
+    private static final long GATEWAY_CACHE_BYTES = 256 << 20;
+    private static final Duration LINK_LIFETIME = Duration.ofDays(7);
+
     PushReport push(Path folder, Strategy strategy) throws IOException, InterruptedException, AgentException {
         PushRequest request = PushRequest.of(folder, PushTarget.parse(artifact).withStrategy(strategy))
                 .build();
@@ -52,6 +59,25 @@ record DemoPublisher(AgentService agent, String artifact, Duration timeout) {
         TagChange change = agent.trees().undoMove(artifact, "latest", push.counter());
         awaitSuccess(change.version().number(), change.counter());
         return change.version().number();
+    }
+
+    /** Starts a gateway on loopback, and returns the URL of a guest's page for the artifact. */
+    String linkForGuests() throws IOException, InterruptedException, AgentException {
+        GatewayService gateway = agent.gateway();
+        gateway.ensureRunning(new GatewayService.Options(
+                "127.0.0.1",
+                /* port= */ 0,
+                GATEWAY_CACHE_BYTES,
+                /* open= */ false,
+                /* tlsFiles= */ List.of(),
+                /* url= */ null,
+                /* trusted= */ List.of(),
+                /* fingerprints= */ Map.of(),
+                /* privateArtifacts= */ List.of(),
+                /* released= */ false,
+                MirrorOptions.NONE));
+        return gateway.link(LinkRequest.ofArtifact(artifact, LINK_LIFETIME.toSeconds()))
+                .url();
     }
 
     private WatchResult watch(long version, long counter) throws IOException, InterruptedException, AgentException {

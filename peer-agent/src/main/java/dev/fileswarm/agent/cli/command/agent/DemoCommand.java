@@ -17,7 +17,14 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "demo",
         description = "Show file sharing, rollouts and a rollback on this machine",
-        footer = {"", "Examples:", "  fileswarm demo", "  fileswarm demo --once"})
+        footer = {
+            "",
+            "It then stays up until Ctrl-C, with the tracker's page and a guest's page to open.",
+            "",
+            "Examples:",
+            "  fileswarm demo",
+            "  fileswarm demo --once"
+        })
 public final class DemoCommand extends Command {
     @Option(names = "--once", description = "Exit after the rollouts, with status 0 only if all copies are identical.")
     boolean once;
@@ -33,8 +40,10 @@ public final class DemoCommand extends Command {
             Runtime.getRuntime().addShutdownHook(cleanUp); // Ctrl-C ends the JVM without coming back here
             // With --once, the pages are gone before a person could open them. A pipe keeps its released lines.
             boolean identical = demo.run(!once || !output().isForPerson());
+            boolean staysUp = !once && identical;
+            if (staysUp) demo.showGuestPage();
             output().result(Map.of("identical", identical));
-            if (!once && identical) {
+            if (staysUp) {
                 output().line("");
                 output().line(output().wording(
                                 "  Press Ctrl-C to stop the demo.", "  Everything stays up; Ctrl-C ends it."));
