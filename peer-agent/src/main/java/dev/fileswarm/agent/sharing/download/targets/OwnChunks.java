@@ -90,7 +90,8 @@ final class OwnChunks {
     private void fill(ChunkSet chunks, HashProgress progress) throws IOException, InterruptedException {
         ContentSource own = library.find(part.content(), part.scope()).orElse(null);
         if (own == null) return;
-        LocalFill.run(own::readBlocksAt, part, chunks, sparse, progress);
+        ChunkSet stillHeld = chunks.filter(own.held()::contains); // a source may have ended since they were chosen
+        LocalFill.run(own::readBlocksAt, part, stillHeld, sparse, progress);
         if (chunks.stream().anyMatch(part::isCorrupt)) own.doubted();
     }
 
