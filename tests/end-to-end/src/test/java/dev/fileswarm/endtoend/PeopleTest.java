@@ -146,6 +146,24 @@ class PeopleTest {
     }
 
     @Test
+    @Order(3)
+    void a_waiting_subscription_goes_live_when_the_block_of_its_source_is_lifted() throws IOException {
+        Path file = network.file("report", 1_000, 4);
+        Path into = network.folder("reports");
+        Fileswarm home = network.home("anna");
+        network.home("ben").run("push", file.toString()).expect(0);
+        home.run("block", "ben").expect(0);
+        home.run("subscribe", "ben/report", "--into", into.toString()).expect(0);
+        await().atMost(Fileswarm.TIMEOUT)
+                .until(() -> home.run("subscriptions", "--json").out().contains("blocked here"));
+
+        home.run("unblock", "ben").expect(0);
+
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() -> assertThat(into.resolve("current")).exists());
+    }
+
+    @Test
     @Order(4) // leaves no tracker behind
     void a_private_link_goes_on_when_the_tracker_is_gone_and_breaks_with_a_killed_peer() {
         shell.type("startprivate ben");

@@ -124,12 +124,13 @@ final class PeerRoll {
         switch (event.kind()) {
             case UNREACHABLE -> sources.lost(event.peer(), event.why(), nowNanos);
             case FULL -> sources.full(event.peer(), event.why(), nowNanos);
-            case CREDENTIAL -> {
+            case CREDENTIAL, BLOCKED -> {
                 boolean isNews = !sources.lastWhy(event.peer()).equals(event.why());
-                sources.lost(event.peer(), event.why(), nowNanos);
+                if (event.kind() == DialFailedException.Kind.BLOCKED) blocked(event.peer(), event.why(), nowNanos);
+                else sources.lost(event.peer(), event.why(), nowNanos);
                 if (isNews) actions.add(new DownloadAction.TellNote(event.peer() + ": " + event.why()));
             }
-            case BLOCKED, REFUSED -> {
+            case REFUSED -> {
                 sources.dismiss(event.peer(), event.why());
                 actions.add(new DownloadAction.TellNote(event.peer() + ": " + event.why()));
             }
@@ -142,7 +143,8 @@ final class PeerRoll {
         leave(event.peer());
         tally.left(event.peer(), nowNanos);
         switch (event.reason()) {
-            case VERSION, KEY_CHANGED, BLOCKED -> sources.dismiss(event.peer(), why);
+            case VERSION, KEY_CHANGED -> sources.dismiss(event.peer(), why);
+            case BLOCKED -> blocked(event.peer(), why, nowNanos);
             case DUPLICATE -> sources.replaced(event.peer());
             // several came at once for its last place
             case TOO_MANY_LINKS -> sources.full(event.peer(), why, nowNanos);
@@ -155,6 +157,12 @@ final class PeerRoll {
         actions.add(new DownloadAction.TellNote(event.peer() + " disconnected: " + why));
     }
 
+    /** A block or a ban may be lifted while the download waits. Only a download from one named peer fails instead. */
+    private void blocked(PeerName peer, String why, long nowNanos) {
+        if (sources.isOnlyOne()) sources.dismiss(peer, why);
+        else sources.lost(peer, why, nowNanos);
+    }
+
     /** The peer will not give something; for some reasons it is not asked for anything more. */
     void refused(PeerName peer, RefuseReason reason, String why, long nowNanos) {
         switch (reason) {
@@ -163,7 +171,7 @@ final class PeerRoll {
                 if (isLinked(peer)) failedToRead.add(peer);
             }
             case UNKNOWN_CONTENT -> drop(peer, "does not offer it", sources.isOnlyOne(), nowNanos);
-            case BLOCKED -> drop(peer, "has blocked this peer", true, nowNanos);
+            case BLOCKED -> drop(peer, "has blocked this peer", sources.isOnlyOne(), nowNanos);
             case BAD_REQUEST -> drop(peer, "rejected a request as invalid: " + why, true, nowNanos);
             // it may have been moved, or be away with its disk, and is soon offered again
             case FILE_CHANGED -> drop(peer, "no longer offers it: " + why, sources.isOnlyOne(), nowNanos);

@@ -22,6 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events in an order that threads can bring about, though seldom, told one by one. */
@@ -231,6 +232,42 @@ class DownloadTest {
         nowNanos += 4 * VirtualTime.SECOND;
         act();
         assertThat(blockHashesAsked()).singleElement().matches(ask -> ask.peer().equals(first.peer()));
+    }
+
+    static List<DownloadEvent> signsOfABlock() {
+        return List.of(
+                new DownloadEvent.DialFailed(ANN, DialFailedException.Kind.BLOCKED, "it is blocked here"),
+                new DownloadEvent.Gone(ANN, CloseReason.BLOCKED, "ann is blocked here"),
+                new DownloadEvent.Refused(ANN, 0, RefuseReason.BLOCKED, "blocked here"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("signsOfABlock")
+    void a_blocked_source_is_dialled_again_after_a_pause(DownloadEvent block) {
+        done.clear();
+        tell(block);
+        assertThat(done).noneMatch(DownloadAction.Dial.class::isInstance);
+
+        nowNanos += 2 * VirtualTime.SECOND;
+        act();
+
+        assertThat(done)
+                .anyMatch(action -> action instanceof DownloadAction.Dial dial
+                        && dial.source().name().equals(ANN));
+    }
+
+    @ParameterizedTest
+    @MethodSource("signsOfABlock")
+    void a_block_ends_a_download_from_one_named_peer(DownloadEvent block) {
+        Download named = new Download(DownloadPlan.whole(content, 1).onlyFrom(ANN), ChunkSet.none(1), null, 0);
+        Source source = new Source(ANN, PeerKey.of(new byte[PeerKey.BYTES]), List.of());
+        named.on(new DownloadEvent.SourcesFound(List.of(source)), 0);
+        named.on(new DownloadEvent.Linked(ANN), 0);
+
+        named.on(block, 0);
+        named.act(0);
+
+        assertThat(named.state()).isEqualTo(DownloadState.FAILED);
     }
 
     @Test
