@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.content.store;
 
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.WindowsNames;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Which file names are used here. */
@@ -22,7 +22,6 @@ public final class SafeFileName {
     private static final Pattern SEEN = Pattern.compile("[^\\p{Z}\\p{C}\\p{M}\\s\\u115F\\u1160\\u2800\\u3164\\uFFA0]");
 
     private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
-    private static final Set<String> WINDOWS_DEVICES = Set.of("CON", "PRN", "AUX", "NUL");
 
     private SafeFileName() {}
 
@@ -68,15 +67,11 @@ public final class SafeFileName {
     }
 
     static void requireWindowsName(String name) throws StoreException {
-        if (name.chars().anyMatch(c -> "\\:*?\"<>|".indexOf(c) >= 0)) {
+        if (name.chars().anyMatch(WindowsNames::isForbidden)) {
             throw refused(name, "it contains a character that Windows does not allow");
         }
-        String stem = name.contains(".") ? name.substring(0, name.indexOf('.')) : name;
-        String upper = stem.strip().toUpperCase(java.util.Locale.ROOT);
-        if (WINDOWS_DEVICES.contains(upper) || upper.matches("(COM|LPT)[0-9\u00B9\u00B2\u00B3]")) {
-            throw refused(name, "it names a device on Windows");
-        }
-        if (name.endsWith(".") || name.endsWith(" ")) throw refused(name, "Windows drops its last character");
+        if (WindowsNames.isDevice(name)) throw refused(name, "it names a device on Windows");
+        if (WindowsNames.losesLastCharacter(name)) throw refused(name, "Windows drops its last character");
     }
 
     private static StoreException refused(String name, String why) {

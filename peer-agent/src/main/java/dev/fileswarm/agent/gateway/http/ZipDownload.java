@@ -3,6 +3,7 @@ package dev.fileswarm.agent.gateway.http;
 import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.gateway.http.format.ZipNames;
 import dev.fileswarm.agent.gateway.http.format.ZipWriter;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.download.reader.ContentReader;
@@ -42,10 +43,16 @@ record ZipDownload(OpenTree tree, TreeEntry.Folder folder, String name, Instant 
     }
 
     private ZipWriter.Entry entryOf(TreeEntry entry) {
-        String path = entry.equals(folder) ? name : name + "/" + TreePaths.relative(entry.path(), folder.path());
+        String path = ZipNames.of(name, _ -> false);
+        if (!entry.equals(folder))
+            path += "/" + ZipNames.of(TreePaths.relative(entry.path(), folder.path()), this::has);
         return entry instanceof TreeEntry.File file
                 ? ZipWriter.Entry.file(path, file.sizeBytes(), file.isExecutable())
                 : ZipWriter.Entry.folder(path);
+    }
+
+    private boolean has(String path) {
+        return tree.index().find(TreePaths.child(folder.path(), path)).isPresent();
     }
 
     /** A folder's files are neighbours in the body. Reading them as one range lets the download run ahead. */

@@ -216,7 +216,7 @@ class GatewayGuestsTest {
         assertThat(unzip(archive))
                 .isEqualTo(Map.of(
                         "docs/", "",
-                        "docs/<b>&\"..%5Cx", "odd",
+                        "docs/%3Cb%3E&%22..%5Cx", "odd",
                         "docs/deep/", "",
                         "docs/deep/Résumé.txt", "granted",
                         "docs/empty/", "",
@@ -225,6 +225,29 @@ class GatewayGuestsTest {
                         "docs/zero", ""));
         assertThat(header(gateway.head(url), "Content-Length")).isEqualTo(Integer.toString(archive.length));
         assertThat(unzip(gateway.get(url.replace("?", "empty/?")).body())).containsOnlyKeys("empty/");
+    }
+
+    @Test
+    void zipsUnderNamesThatWindowsCanExtract() throws Exception {
+        Path odd = new TestTree()
+                .file("100%", "plain")
+                .folder("a.")
+                .file("a./aux.txt", "device")
+                .file("log 12%3A30.txt", "namesake")
+                .file("log 12:30.txt", "colon")
+                .file("why? 50%", "question")
+                .writeFolder(folder.resolve("con"));
+        agents.push(odd, "con");
+
+        assertThat(unzip(gateway.get(linkTo("anna/con") + "?format=zip").body()))
+                .isEqualTo(Map.of(
+                        "%63on/", "",
+                        "%63on/100%", "plain",
+                        "%63on/a%2E/", "",
+                        "%63on/a%2E/%61ux.txt", "device",
+                        "%63on/log 12%3A30.txt", "namesake",
+                        "%63on/log 12%253A30.txt", "colon",
+                        "%63on/why%3F 50%25", "question"));
     }
 
     @Test

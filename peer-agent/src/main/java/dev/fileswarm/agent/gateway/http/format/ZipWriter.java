@@ -54,7 +54,7 @@ public final class ZipWriter {
     /** Headers and small files are gathered up to this size. Any header is smaller. */
     private static final int BATCH_BYTES = 64 << 10;
 
-    /** A file or folder of an archive. */
+    /** A file or folder of an archive. A foreign path needs {@link ZipNames}. */
     public static final class Entry {
         private static final int FOLDER_MODE = Integer.parseInt("40755", 8);
         private static final int FILE_MODE = Integer.parseInt("100644", 8);
@@ -65,8 +65,7 @@ public final class ZipWriter {
         private final int mode;
 
         private Entry(String path, long sizeBytes, int mode) {
-            // Windows takes a backslash for a separator, so the name "..\x" would leave its folder.
-            this.name = path.replace("\\", "%5C").getBytes(StandardCharsets.UTF_8);
+            this.name = path.getBytes(StandardCharsets.UTF_8);
             this.sizeBytes = sizeBytes;
             this.mode = mode;
         }
