@@ -37,7 +37,7 @@ public final class Exchange {
     private static final int MAX_ERROR_HEADER_CHARS = 1_024;
 
     private static final Pattern UNSAFE_IN_HEADER = Pattern.compile("[^ -~]");
-    private static final Pattern UNSAFE_IN_FILE_NAME = Pattern.compile("[^ -~]|[\"\\\\/;]");
+    private static final Pattern UNSAFE_IN_FILE_NAME = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}\"\\\\/;]");
 
     /** The body of a response, which is written as it is made. */
     @FunctionalInterface
@@ -241,11 +241,11 @@ public final class Exchange {
         setHeader("X-Error-Message", value.substring(0, Math.min(value.length(), MAX_ERROR_HEADER_CHARS)));
     }
 
-    /** Names the file in both forms of RFC 6266, because curl reads only the plain one. */
+    /** Names the file in both forms of RFC 6266. curl reads only the plain one, and takes its bytes as they are. */
     void setDisposition(String type, String name) {
-        setHeader(
-                "Content-Disposition",
-                type + "; filename=\"" + escape(UNSAFE_IN_FILE_NAME, name) + "\"; filename*=UTF-8''" + encode(name));
+        byte[] utf8 = escape(UNSAFE_IN_FILE_NAME, name).getBytes(StandardCharsets.UTF_8);
+        String plain = new String(utf8, StandardCharsets.ISO_8859_1); // Jetty writes a byte for each character
+        setHeader("Content-Disposition", type + "; filename=\"" + plain + "\"; filename*=UTF-8''" + encode(name));
     }
 
     private static String escape(Pattern unsafe, String text) {

@@ -49,7 +49,11 @@ public record ServedFile(String name, String hash, long sizeBytes, Instant modif
                 .flatMap(header -> ByteRange.parse(header, sizeBytes));
         if (requested.isPresent()) setRange(exchange, requested.get());
         ByteRange range = requested.orElse(new ByteRange(0, sizeBytes));
-        body.copy(range.start(), range.length(), exchange::write);
+        boolean isWholeText = range.length() == sizeBytes && ContentTypes.isText(name);
+        body.copy(
+                range.start(),
+                range.length(),
+                isWholeText ? new CharsetCheck(exchange, name, sizeBytes) : exchange::write);
     }
 
     private void setRange(Exchange exchange, ByteRange range) throws Refusal {

@@ -150,7 +150,8 @@ class GatewayClientsTest {
             assertThat(header(gateway.head(version + "?format=tar"), "Content-Disposition"))
                     .startsWith("attachment; filename=\"model-v1.tar\";");
             assertThat(header(gateway.head(version + "a%20%22b%22%3B%C3%BC.txt"), "Content-Disposition"))
-                    .startsWith("inline; filename=\"a %22b%22%3B%C3%BC.txt\";");
+                    .as("UTF-8, which this client reads as ISO 8859-1")
+                    .isEqualTo("inline; filename=\"a %22b%22%3BÃ¼.txt\"; filename*=UTF-8''a%20%22b%22%3B%C3%BC.txt");
             assertThat(header(gateway.head(version + "%C3%BC%0D%0A".repeat(500)), "X-Error-Message"))
                     .startsWith("anna/model:v1 has no file")
                     .matches("[ -~]{1,1024}");

@@ -251,6 +251,25 @@ class GatewayGuestsTest {
     }
 
     @Test
+    void callsATextUtf8OnlyIfItIs() throws Exception {
+        Path texts = Files.createDirectory(folder.resolve("texts"));
+        String late = "x".repeat(300_000) + "Müller";
+        Files.writeString(texts.resolve("utf8.txt"), "€".repeat(400_000));
+        Files.writeString(texts.resolve("legacy.txt"), late, StandardCharsets.ISO_8859_1);
+        Files.writeString(texts.resolve("legacy.html"), "<p>Café", StandardCharsets.ISO_8859_1);
+        agents.push(texts, "texts");
+        String link = linkTo("anna/texts");
+
+        for (var expected : Map.of(
+                        "utf8.txt", "text/plain; charset=utf-8", "legacy.txt", "text/plain", "legacy.html", "text/html")
+                .entrySet()) {
+            HttpResponse<byte[]> answer = gateway.get(link + expected.getKey());
+            assertThat(header(answer, "Content-Type")).isEqualTo(expected.getValue());
+            assertThat(texts.resolve(expected.getKey())).hasBinaryContent(answer.body());
+        }
+    }
+
+    @Test
     void describesFoldersWithThePathsThatTheClientKnows() throws Exception {
         String link = linkTo("anna/lab/docs");
         String deep = "/team" + link + "deep/";

@@ -21,11 +21,19 @@ public final class ContentTypes {
 
     private ContentTypes() {}
 
+    /** Assumes that a text is UTF-8. */
     public static String of(String name) {
+        return withoutCharset(name) + (isText(name) ? "; charset=utf-8" : "");
+    }
+
+    public static boolean isText(String name) {
+        return withoutCharset(name).startsWith("text/");
+    }
+
+    public static String withoutCharset(String name) {
         String extension =
                 name.contains(".") ? name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT) : "";
         String type = EXTRA.getOrDefault(extension, MimeTypes.DEFAULTS.getMimeForExtension(extension));
-        if (type == null) return "application/octet-stream";
-        return type.startsWith("text/") ? type + "; charset=utf-8" : type;
+        return type == null ? "application/octet-stream" : type;
     }
 }
