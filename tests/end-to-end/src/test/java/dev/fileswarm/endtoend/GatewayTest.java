@@ -1,15 +1,19 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class GatewayTest {
     private static final int MIB = 1 << 20;
+    private static final String GREETING = "Grüße aus Köln, das Café kostet 5 €.";
     private static final String SCRIPT = "<script>document.getElementById('state').textContent = 'ran'</script>";
 
     private Network network;
@@ -67,6 +72,9 @@ class GatewayTest {
         Files.writeString(
                 site.resolve("image.svg"),
                 "<svg xmlns='http://www.w3.org/2000/svg'><text id='state' y='20'>inert</text>" + SCRIPT + "</svg>");
+        Charset legacy = Charset.forName("windows-1252");
+        Files.writeString(site.resolve("Müller.txt"), GREETING, legacy);
+        Files.writeString(site.resolve("legacy.html"), "<meta charset='windows-1252'><p>" + GREETING, legacy);
         Path nested = Files.createDirectories(site.resolve("a folder/100% & more"));
         Files.writeString(nested.resolve("a:b+c#d;.txt"), "odd");
         Files.createFile(nested.resolve("empty"));
@@ -152,6 +160,39 @@ class GatewayTest {
     }
 
     @Test
+    void theManualsRcloneCommandFetchesAnEditThatKeepsTheSize() throws IOException {
+        Matcher command = Pattern.compile("`(rclone copy [^`]*)`")
+                .matcher(Files.readString(Fileswarm.CHECKOUT.resolve("docs/reference/gateway.md")));
+        assertThat(command.find()).isTrue();
+        Path price = Files.writeString(network.folder("gw-prices").resolve("price"), "100");
+        publisher.run("push", price.getParent().toString(), "gw-prices").expect(0);
+        String link = link("gw-anna/gw-prices", "--follow");
+        String[] copy = command.group(1).replace("URL", link).split(" ", -1);
+        run(copy);
+
+        Files.writeString(price, "250");
+        publisher.run("push", price.getParent().toString(), "gw-prices").expect(0);
+        await().until(() -> run("curl", "-s", link + "price").equals("250"));
+        run(copy);
+
+        assertThat(into.resolve("DIR/price")).hasContent("250");
+    }
+
+    @Test
+    void wgetMirrorsOnlyTheFiles() throws IOException {
+        run("wget", "--no-config", "-q", "-r", "-np", "-nH", "--cut-dirs=6", "-P", "copy", link("gw-anna/gw-site"));
+
+        run("diff", "-r", "-x", "index.html", site.toString(), "copy");
+    }
+
+    @Test
+    void curlSavesAFileUnderItsName() throws IOException {
+        run("curl", "-sSf", "-OJ", link("gw-anna/gw-site/Müller.txt"));
+
+        assertThat(into.resolve("Müller.txt")).hasSameBinaryContentAs(site.resolve("Müller.txt"));
+    }
+
+    @Test
     void ffprobeSeeksToTheEndOfAVideoThroughALink() throws IOException {
         require("ffprobe");
         Path video = into.resolve("gw-talk.mp4"); // ffmpeg writes the index last
@@ -187,7 +228,7 @@ class GatewayTest {
     }
 
     @Test
-    void chromiumShowsHtmlAndSvgWithoutRunningTheirScripts() throws IOException {
+    void chromiumShowsFilesInTheirEncodingAndWithoutRunningTheirScripts() throws IOException {
         Browser.require();
         String link = link("gw-anna/gw-site");
         try (Browser browser = Browser.start(into.resolve("browser"))) {
@@ -201,12 +242,18 @@ class GatewayTest {
                 browser.click("a", name);
                 assertThat(browser.await("#state").getText()).as(name).isEqualTo("inert");
             }
+            for (String name : List.of("Müller.txt", "legacy.html")) {
+                browser.open(link + name);
+                assertThat(browser.await("body").getText()).as(name).isEqualTo(GREETING);
+            }
         }
     }
 
     /** Returns a link that leads over loopback. */
-    private String link(String target) {
-        return owner.run("link", target).expect(0).out().strip().replaceFirst("http://[^/]+", origin);
+    private String link(String... arguments) {
+        String[] command =
+                Stream.concat(Stream.of("link"), Stream.of(arguments)).toArray(String[]::new);
+        return owner.run(command).expect(0).out().strip().replaceFirst("http://[^/]+", origin);
     }
 
     private static void require(String program) {

@@ -126,8 +126,8 @@ class GatewayGuestsTest {
                 .contains("v1 by anna", "1.4 MiB", "&lt;b&gt;&amp;&quot;")
                 .doesNotContain(ODD_NAME, "<script");
         assertThat(all("href=\"(.*?)\"", page))
-                .containsExactly(
-                        "%3Cb%3E%26%22..%5Cx", "deep/", "empty/", "large", "near", "outer", "zero", "?format=tar");
+                .containsExactly("%3Cb%3E%26%22..%5Cx", "deep/", "empty/", "large", "near", "outer", "zero");
+        assertThat(all("name=\"format\" value=\"(.*?)\"", page)).containsExactly("zip", "tar");
         assertThat(get(LAB + "?q=%22%3E%3Cscript").body())
                 .contains("No names match")
                 .doesNotContain("<script");

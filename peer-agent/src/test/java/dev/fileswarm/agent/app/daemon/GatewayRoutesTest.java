@@ -228,9 +228,8 @@ class GatewayRoutesTest {
                         "do%5Bc%5Ds%20%2A/",
                         "empty",
                         "newest",
-                        "weights.bin",
-                        "?format=tar");
-        assertThat(links(MODEL + "do%5Bc%5Ds%20%2A/")).containsExactly("a", "deep/", "?format=tar");
+                        "weights.bin");
+        assertThat(links(MODEL + "do%5Bc%5Ds%20%2A/")).containsExactly("a", "deep/");
         assertThat(header(gateway.get("/artifacts/anna/model/v1"), "Location")).isEqualTo("v1/");
     }
 

@@ -39,7 +39,7 @@ public final class ListingHtml {
         } else {
             out.write("<p class=\"card muted\">" + (isSearch ? "No names match." : "This folder is empty.") + "</p>\n");
         }
-        if (hasArchives) out.write("<small><a href=\"?format=tar\">Download this folder as one tar file</a></small>\n");
+        if (hasArchives) out.write("<form><button name=\"format\" value=\"tar\">Download as tar</button></form>\n");
     }
 
     private static String heading(Listing listing, boolean isSearch) {
