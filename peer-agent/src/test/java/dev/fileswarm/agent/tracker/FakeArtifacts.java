@@ -30,7 +30,11 @@ public final class FakeArtifacts {
         /** Every move and removal of a tag, oldest first. */
         final List<Move> moves = new ArrayList<>();
 
+        /** The trees of the versions that were removed singly, by number. */
+        final NavigableMap<Long, Object> removedTrees = new TreeMap<>();
+
         long lastNumber;
+        long removedThrough;
 
         /** The last move of each tag that exists, by name. */
         Map<String, Move> tags() {
@@ -139,7 +143,9 @@ public final class FakeArtifacts {
     synchronized Object get(HttpUrl url, List<String> path) {
         if (path.size() == 1) return FakeTracker.page(url, list(url));
         if (path.getLast().equals("sequence") && path.size() == 4)
-            return sequence(artifacts.get(key(path.get(1), path.get(2))));
+            return sequence(
+                    artifacts.getOrDefault(key(path.get(1), path.get(2)), new Artifact()),
+                    url.queryParameter("removedFrom"));
         if (path.get(3).equals("writers")) return writers(path.get(1), path.get(2));
         Artifact artifact = existing(path.get(1), path.get(2));
         if (path.get(3).equals("tags")) {
@@ -199,7 +205,13 @@ public final class FakeArtifacts {
             boolean isTagged = artifact.tags().values().stream().anyMatch(move -> move.number() == number);
             if (isTagged && !"true".equals(url.queryParameter("untag")))
                 throw new FakeTracker.Refusal(409, "version-tagged");
-            if (artifact.versions.remove(number) == null) throw new FakeTracker.Refusal(404, "version-not-found");
+            Map<String, Object> removed = artifact.versions.remove(number);
+            if (removed == null) throw new FakeTracker.Refusal(404, "version-not-found");
+            artifact.removedTrees.put(number, removed.get("tree"));
+        }
+        if (artifact.versions.isEmpty()) {
+            artifact.removedThrough = artifact.lastNumber;
+            artifact.removedTrees.clear();
         }
         return null;
     }
@@ -257,9 +269,15 @@ public final class FakeArtifacts {
         return view;
     }
 
-    private static Map<String, Long> sequence(Artifact artifact) {
-        if (artifact == null) return Map.of("lastNumber", 0L, "lastCounter", 0L);
-        return Map.of("lastNumber", artifact.lastNumber, "lastCounter", artifact.lastCounter());
+    private static Map<String, Object> sequence(Artifact artifact, String removedFrom) {
+        Map<String, Object> sequence =
+                new LinkedHashMap<>(Map.of("lastNumber", artifact.lastNumber, "lastCounter", artifact.lastCounter()));
+        if (removedFrom == null) return sequence;
+        List<?> versions = artifact.removedTrees.tailMap(Long.parseLong(removedFrom)).entrySet().stream()
+                .map(version -> Map.of("number", version.getKey(), "tree", version.getValue()))
+                .toList();
+        sequence.put("removed", Map.of("through", artifact.removedThrough, "versions", versions));
+        return sequence;
     }
 
     private static long number(Map<String, Object> fields, String name) {

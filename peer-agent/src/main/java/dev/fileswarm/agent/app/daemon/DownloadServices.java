@@ -32,6 +32,7 @@ import dev.fileswarm.agent.sharing.history.HistoryRecorder;
 import dev.fileswarm.agent.sharing.history.Restorer;
 import dev.fileswarm.agent.sharing.history.store.HistoryStore;
 import dev.fileswarm.agent.sharing.link.LinkStore;
+import dev.fileswarm.agent.sharing.link.LinkSubjects;
 import dev.fileswarm.agent.sharing.people.AgentLog;
 import dev.fileswarm.agent.sharing.people.People;
 import dev.fileswarm.agent.sharing.tree.share.HeldTrees;
@@ -122,7 +123,8 @@ record DownloadServices(
                 new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log),
                 settings.file(HomeFile.STORE)));
         LostVersions lostVersions = new LostVersions(network.tracker(), artifacts.lookup());
-        History history = new History(restorer, links);
+        LinkSubjects linkSubjects = new LinkSubjects(links, artifacts.lookup(), network.tracker());
+        History history = new History(restorer, linkSubjects);
         Trees trees = new Trees(
                 storage.trees(),
                 publisher,
@@ -132,6 +134,7 @@ record DownloadServices(
                 indexes,
                 new TreeEstimates(indexes, held),
                 history,
+                linkSubjects,
                 lostVersions,
                 network.duplicate(),
                 network.connectivity());
@@ -172,6 +175,7 @@ record DownloadServices(
                 network.pool(),
                 restorer,
                 links,
+                linkSubjects,
                 new UploadFolders(settings, storage.shares(), watches, subscriptions, log));
         return new DownloadServices(
                 jobs, streams, trees, history, subscriptions, opened.add(new Gateways(settings, parts)));

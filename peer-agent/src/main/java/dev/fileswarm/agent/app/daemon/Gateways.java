@@ -40,6 +40,7 @@ import dev.fileswarm.agent.sharing.download.targets.Transfers;
 import dev.fileswarm.agent.sharing.history.Restorer;
 import dev.fileswarm.agent.sharing.link.LinkRecord;
 import dev.fileswarm.agent.sharing.link.LinkStore;
+import dev.fileswarm.agent.sharing.link.LinkSubjects;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.ListingClient;
@@ -75,6 +76,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
             PeerPool pool,
             Restorer history,
             LinkStore links,
+            LinkSubjects linkSubjects,
             UploadFolders uploads) {}
 
     private record Running(
@@ -147,9 +149,11 @@ public final class Gateways implements GatewayService, AutoCloseable {
             ServedArtifacts served = new ServedArtifacts(
                     parts.artifacts(),
                     parts.tracker().artifacts(),
+                    parts.linkSubjects(),
                     settings.privateArtifacts(),
                     settings.released() ? TagReading.RELEASED : TagReading.NEWEST);
-            ArtifactReader artifacts = new ArtifactReader(served, reader, parts.indexes(), parts.history());
+            ArtifactReader artifacts =
+                    new ArtifactReader(served, reader, parts.indexes(), parts.history(), parts.links());
             OfferedFiles offers = new OfferedFiles(parts.tracker(), parts.people());
             ModificationTimes times = new ModificationTimes(folder.modificationTimes(), InstantSource.system());
             List<PeerName> trusted = settings.trustedBy(agent.name());

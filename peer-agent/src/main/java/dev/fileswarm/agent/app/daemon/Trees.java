@@ -38,6 +38,7 @@ import dev.fileswarm.agent.sharing.download.targets.LostVersions;
 import dev.fileswarm.agent.sharing.download.targets.TreeEstimates;
 import dev.fileswarm.agent.sharing.download.targets.TreeIndexes;
 import dev.fileswarm.agent.sharing.history.History;
+import dev.fileswarm.agent.sharing.link.LinkSubjects;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.agent.sharing.tree.share.TreePublisher;
 import dev.fileswarm.agent.sharing.tree.share.TreeRemover;
@@ -65,6 +66,7 @@ record Trees(
         TreeIndexes indexes,
         TreeEstimates estimates,
         History history,
+        LinkSubjects links,
         LostVersions lostVersions,
         DuplicateIdentity duplicate,
         Connectivity connectivity)
@@ -259,7 +261,10 @@ record Trees(
 
     @Override
     public ArtifactVersion untag(String artifact, String tag) throws AgentException, IOException, InterruptedException {
-        return DiskProblems.explaining(() -> artifacts.removals().untag(parse(artifact), parseTag(tag)));
+        ArtifactVersion version =
+                DiskProblems.explaining(() -> artifacts.removals().untag(parse(artifact), parseTag(tag)));
+        links.review(version.artifact());
+        return version;
     }
 
     @Override

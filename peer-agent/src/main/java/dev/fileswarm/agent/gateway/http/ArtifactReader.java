@@ -7,9 +7,10 @@ import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.sharing.download.reader.ContentReader;
-import dev.fileswarm.agent.sharing.history.PinnedFiles;
 import dev.fileswarm.agent.sharing.history.Restorer;
+import dev.fileswarm.agent.sharing.history.SupersededFiles;
 import dev.fileswarm.agent.sharing.link.LinkRecord;
+import dev.fileswarm.agent.sharing.link.LinkStore;
 import dev.fileswarm.agent.sharing.tree.share.IndexCache;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.Reference;
@@ -21,6 +22,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves references and opens their trees for routes. Thread-safe. */
@@ -29,16 +31,26 @@ public final class ArtifactReader {
     private final ContentReader reader;
     private final IndexCache indexes;
     private final Restorer history;
-    private final RecentAnswers<LinkRecord.Tree, ResolvedVersion> linkAnswers;
-    private final RecentAnswers<Reference, ResolvedVersion> answers;
+    private final LinkStore links;
+    private final RecentAnswers<LinkRecord, Answer> linkAnswers;
+    private final RecentAnswers<Reference, Answer> answers;
 
-    public ArtifactReader(ServedArtifacts artifacts, ContentReader reader, IndexCache indexes, Restorer history) {
+    /**
+     * A version as it was resolved.
+     *
+     * @param wasHeld whether the agent had all of it then
+     */
+    private record Answer(ArtifactVersion version, boolean isFallback, boolean wasHeld) {}
+
+    public ArtifactReader(
+            ServedArtifacts artifacts, ContentReader reader, IndexCache indexes, Restorer history, LinkStore links) {
         this.artifacts = artifacts;
         this.reader = reader;
         this.indexes = indexes;
         this.history = history;
-        this.linkAnswers = new RecentAnswers<>(artifacts::resolve, ResolvedVersion::cached);
-        this.answers = new RecentAnswers<>(artifacts::resolve, ResolvedVersion::cached);
+        this.links = links;
+        this.linkAnswers = new RecentAnswers<>(link -> answerOf(artifacts.resolve(link)), Answer::isFallback);
+        this.answers = new RecentAnswers<>(reference -> answerOf(artifacts.resolve(reference)), Answer::isFallback);
     }
 
     /** For lists of versions and tags, which always ask the tracker. */
@@ -48,47 +60,66 @@ public final class ArtifactReader {
 
     /** Returns the verified version that a reference names. An answer is reused for a second. */
     public ArtifactVersion resolve(Reference reference) throws AgentException, IOException {
-        return answers.get(reference).version();
+        return answers.get(reference, this::isSuperseded).version();
     }
 
     /** The same for a request, whose link may have a version and rights of its own. */
-    ArtifactVersion resolve(Reference reference, LinkRecord.@Nullable Tree link) throws AgentException, IOException {
-        return link == null ? resolve(reference) : linkAnswers.get(link).version();
+    ArtifactVersion resolve(Reference reference, @Nullable LinkRecord link) throws AgentException, IOException {
+        return link == null
+                ? resolve(reference)
+                : linkAnswers.get(link, this::isSuperseded).version();
+    }
+
+    private Answer answerOf(ResolvedVersion resolved) {
+        return new Answer(resolved.version(), resolved.cached(), reader.holds(bodyOf(resolved.version())));
+    }
+
+    /** A push on this machine takes bytes from the former version, and a request for that would wait in vain. */
+    private boolean isSuperseded(Answer answer) {
+        return answer.wasHeld() && !reader.holds(bodyOf(answer.version()));
     }
 
     /** Opens the tree of a version, fetching its index if necessary. */
     public OpenTree open(ArtifactVersion version) throws AgentException, IOException, InterruptedException {
-        return open(version, null);
+        return openPinnedIf(() -> false, version);
     }
 
-    /** The same for a request. Only a link that pins its files reads from history. */
-    OpenTree open(ArtifactVersion version, LinkRecord.@Nullable Tree link)
+    /**
+     * The same for a request. History serves only a link that pins its files, and a download whose version is superseded while it runs.
+     */
+    OpenTree open(ArtifactVersion version, @Nullable LinkRecord link)
             throws AgentException, IOException, InterruptedException {
-        boolean isPinned = link != null && link.isPinned();
-        ScopedContent index = new ScopedContent(TreeId.parse(version.tree()).index(), version.scope());
-        ScopedContent body = new ScopedContent(ContentId.parse(version.body()), version.scope());
-        TreeRequest tree = requestFor(version);
-        IndexCache.Lease lease = indexes.open(tree, body.id(), file -> {
-            if (!isPinned || !history.restoreIndex(tree, file)) load(index, file);
-        });
-        try {
-            PinnedFiles pinned = isPinned ? PinnedFiles.open(history, tree).orElse(null) : null;
-            // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
-            return new OpenTree(
-                    version,
-                    lease.index(),
-                    lease,
-                    reader.retain(index),
-                    new TreeBody(body, lease.index(), reader, pinned));
-        } catch (IOException e) {
-            lease.close();
-            throw e;
-        }
+        return openPinnedIf(() -> link != null && links.stillPins(link), version);
     }
 
-    /** See {@link PinnedFiles#findObstacle}. */
+    /** The same for a link that is not stored yet. */
+    OpenTree openForLinking(LinkRecord.Tree link) throws AgentException, IOException, InterruptedException {
+        return openPinnedIf(link::isPinned, link.version());
+    }
+
+    private OpenTree openPinnedIf(BooleanSupplier isPinned, ArtifactVersion version)
+            throws AgentException, IOException, InterruptedException {
+        ScopedContent index = new ScopedContent(TreeId.parse(version.tree()).index(), version.scope());
+        ScopedContent body = bodyOf(version);
+        TreeRequest tree = requestFor(version);
+        boolean wasHeld = reader.holds(body);
+        IndexCache.Lease lease = indexes.open(tree, body.id(), file -> {
+            if (!isPinned.getAsBoolean() || !history.restoreIndex(tree, file)) load(index, file);
+        });
+        SupersededFiles superseded = new SupersededFiles(history, tree, lease.index(), isPinned, wasHeld);
+        // A cached body is useless to other peers without its index, which therefore has to be evicted after it.
+        return new OpenTree(
+                version, lease.index(), lease, reader.retain(index), new TreeBody(body, reader, superseded));
+    }
+
+    /** See {@link SupersededFiles#findObstacleToPinning}. */
     Optional<String> findObstacleToPinning(LinkRecord.Tree link) throws AgentException, IOException {
-        return PinnedFiles.findObstacle(history, requestFor(link.version()).at(link.path()));
+        return SupersededFiles.findObstacleToPinning(
+                history, requestFor(link.version()).at(link.path()));
+    }
+
+    private static ScopedContent bodyOf(ArtifactVersion version) {
+        return new ScopedContent(ContentId.parse(version.body()), version.scope());
     }
 
     private static TreeRequest requestFor(ArtifactVersion version) {

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.UserInput;
+import dev.fileswarm.agent.sharing.link.LinkRecord;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.ListingClient;
 import dev.fileswarm.agent.tracker.artifact.FoundPaths;
@@ -56,12 +57,12 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
             case 3 -> listVersions(exchange, reference(path, Reference.Tag.LATEST.name()));
             default -> {
                 Reference reference = reference(path, path.get(3));
-                ArtifactVersion version = reader.resolve(reference, exchange.linkedTree());
+                ArtifactVersion version = reader.resolve(reference, exchange.link());
                 Instant modified = reference.selector() instanceof Reference.Tag tag
                         ? times.of(
                                 String.join("/", PREFIX, version.owner(), version.name(), tag.name()), version.tree())
                         : version.time();
-                try (OpenTree tree = reader.open(version, exchange.linkedTree())) {
+                try (OpenTree tree = reader.open(version, exchange.link())) {
                     sendWithinRoot(exchange, tree, path.subList(4, path.size()), modified);
                 }
             }
@@ -174,6 +175,9 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
             throws AgentException, IOException, InterruptedException {
         int depth = exchange.rootDepth();
         OpenTree view = whole.at(String.join("/", names.subList(0, depth)));
+        LinkRecord link = exchange.link();
+        if (link != null && depth > 0 && link.opensFolder() == view.index().isSingleFile())
+            throw Links.noLongerShared(); // a later version has a folder in place of the file, or the reverse
         int start = depth > 0 && view.index().isSingleFile() ? depth - 1 : depth; // a file keeps its name in its view
         sendEntry(exchange, view, String.join("/", names.subList(start, names.size())), modified);
     }

@@ -124,9 +124,10 @@ public final class Exchange {
         return request.getLength();
     }
 
-    /** Null unless a stored link to an artifact has admitted the request. */
-    LinkRecord.@Nullable Tree linkedTree() {
-        return path.link() == null ? null : path.link().tree();
+    /** Null unless a stored link has admitted the request. */
+    @Nullable
+    LinkRecord link() {
+        return path.link();
     }
 
     /** Whether a link has admitted the request, so that the client has asked for another path than {@link #path}. */

@@ -84,8 +84,16 @@ public final class Links {
                         subject.root().stream().map(Exchange::encode))
                 .collect(Collectors.joining("/", "", subject.isFolder() ? "/" : ""));
         Instant expiry = Instant.now().plusSeconds(request.lifetimeSeconds()).truncatedTo(ChronoUnit.SECONDS);
-        LinkRecord link =
-                new LinkRecord(id, tokenHash, expiry, url, subject.name(), subject.root(), subject.tree(), drop);
+        LinkRecord link = new LinkRecord(
+                id,
+                tokenHash,
+                expiry,
+                url,
+                subject.name(),
+                subject.root(),
+                subject.tree(),
+                drop,
+                /* hasEnded= */ false);
         store.deleteExpired();
         store.save(link);
         return new NewLink(link.name(), url, expiry, isLoopback, subject.caveat());
@@ -118,7 +126,7 @@ public final class Links {
         boolean isFolder = true;
         // Scripts append a name to the link of a public artifact, also if that is a single file.
         if (!target.path().isEmpty() || (tree.isPrivate() && version.files() == 1)) {
-            try (OpenTree open = reader.open(version, tree)) {
+            try (OpenTree open = reader.openForLinking(tree)) {
                 TreeIndex view = open.at(target.path()).index();
                 isFolder = !view.isSingleFile();
                 String path = open.index().isSingleFile()
@@ -147,6 +155,7 @@ public final class Links {
         if (link == null) return signer.verify(path, Instant.now());
         List<String> target = path.subList(2, path.size());
         if (Collections.indexOfSubList(target, link.root()) != 0) throw invalid();
+        if (link.hasEnded()) throw noLongerShared();
         if (!store.isLive(link)) throw expired(link.expires());
         return new AdmittedPath(target, link.tree() == null ? 0 : link.root().size() - VERSION_DEPTH, link);
     }
@@ -154,6 +163,10 @@ public final class Links {
     public static Refusal invalid() {
         return new Refusal(
                 403, "this link is not valid, or has been revoked", "copy the whole link, or ask for a new one");
+    }
+
+    static Refusal noLongerShared() {
+        return new Refusal(404, "the files of this link are no longer shared", "ask for a new link");
     }
 
     public static Refusal expired(Instant expiry) {

@@ -111,6 +111,6 @@ public final class OpenTree implements AutoCloseable {
     public void close() {
         cachedIndex.close();
         lease.close();
-        if (body.pinned() != null) body.pinned().close();
+        body.superseded().close();
     }
 }

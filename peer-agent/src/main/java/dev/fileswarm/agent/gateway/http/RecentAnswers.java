@@ -35,10 +35,17 @@ public final class RecentAnswers<K, V> {
     }
 
     public V get(K key) throws AgentException, IOException {
+        return get(key, _ -> false);
+    }
+
+    /** Also asks again if there is a sign that a recent answer is outdated. */
+    V get(K key, Predicate<V> isOutdated) throws AgentException, IOException {
+        Answer<V> known;
         synchronized (answers) {
-            Answer<V> known = answers.get(key);
-            if (known != null && known.expiryNanos() - System.nanoTime() > 0) return known.value();
+            known = answers.get(key);
         }
+        if (known != null && known.expiryNanos() - System.nanoTime() > 0 && !isOutdated.test(known.value()))
+            return known.value();
         V value = lookup.find(key);
         Duration lifetime = isFallback.test(value) ? FALLBACK : FRESH;
         synchronized (answers) {

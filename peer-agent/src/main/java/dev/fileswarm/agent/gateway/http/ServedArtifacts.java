@@ -12,6 +12,7 @@ import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.artifact.VersionLookup;
 import dev.fileswarm.agent.sharing.link.LinkRecord;
+import dev.fileswarm.agent.sharing.link.LinkSubjects;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -36,14 +38,22 @@ public final class ServedArtifacts {
     private final ArtifactClient tracker;
     private final List<Reference> namedPrivate;
     private final TagReading reading;
-    private final Set<LinkRecord.Tree> refusedLinks = ConcurrentHashMap.newKeySet();
+    private final LinkSubjects subjects;
+
+    /** The ids of the links whose last request was refused. */
+    private final Set<String> refusedLinks = ConcurrentHashMap.newKeySet();
 
     private interface Lookup<T> {
         T run() throws AgentException, IOException;
     }
 
     public ServedArtifacts(
-            Artifacts artifacts, ArtifactClient tracker, List<Reference> namedPrivate, TagReading reading) {
+            Artifacts artifacts,
+            ArtifactClient tracker,
+            LinkSubjects subjects,
+            List<Reference> namedPrivate,
+            TagReading reading) {
+        this.subjects = subjects;
         this.artifacts = artifacts;
         this.tracker = tracker;
         this.namedPrivate = List.copyOf(namedPrivate);
@@ -76,39 +86,30 @@ public final class ServedArtifacts {
     }
 
     /** Checks a link's privacy and its maker's rights again. Without the tracker, the last answer counts. */
-    ResolvedVersion resolve(LinkRecord.Tree link) throws AgentException, IOException {
-        Reference artifact = link.version().artifact();
-        ResolvedVersion resolved = versionOf(link);
+    ResolvedVersion resolve(LinkRecord link) throws AgentException, IOException {
+        LinkRecord.Tree tree = Objects.requireNonNull(link.tree());
+        Reference artifact = tree.version().artifact();
+        ResolvedVersion resolved;
+        try {
+            resolved = subjects.resolve(link, reading).orElse(null);
+        } catch (AgentException e) {
+            if (!tree.isPinned() || !isOutage(e)) throw e;
+            resolved = new ResolvedVersion(tree.version(), /* cached= */ true);
+        }
+        if (resolved == null) throw refuse(link);
         boolean isAllowed = resolved.cached()
-                ? !refusedLinks.contains(link)
+                ? !refusedLinks.contains(link.id())
                         && (isOpenToAll(resolved)
-                                || (link.isPrivate() && !artifacts.grants().isRevoked(artifact)))
-                : isOpenToAll(resolved) || (link.isPrivate() && isWriterOf(artifact));
+                                || (tree.isPrivate() && !artifacts.grants().isRevoked(artifact)))
+                : isOpenToAll(resolved) || (tree.isPrivate() && isWriterOf(artifact));
         if (!isAllowed) throw refuse(link);
-        refusedLinks.remove(link);
+        refusedLinks.remove(link.id());
         return resolved;
     }
 
-    private ResolvedVersion versionOf(LinkRecord.Tree link) throws AgentException, IOException {
-        Reference.Selector selector =
-                link.tag() == null ? new Reference.Version(link.version().number()) : new Reference.Tag(link.tag());
-        try {
-            ResolvedVersion resolved =
-                    artifacts.lookup().resolve(link.version().artifact().withSelector(selector), reading);
-            if (link.tag() != null
-                    || resolved.version().tree().equals(link.version().tree())) return resolved;
-        } catch (AgentException e) {
-            boolean isPruned = e.code().equals(ProblemCode.VERSION_NOT_FOUND);
-            if (link.isPinned() && (isPruned || isOutage(e)))
-                return new ResolvedVersion(link.version(), !isPruned, null, null);
-            if (e.kind() != AgentException.Kind.NOT_FOUND) throw e;
-        }
-        throw refuse(link);
-    }
-
-    private Refusal refuse(LinkRecord.Tree link) {
-        refusedLinks.add(link);
-        return new Refusal(404, "the files of this link are no longer shared", "ask for a new link");
+    private Refusal refuse(LinkRecord link) {
+        refusedLinks.add(link.id());
+        return Links.noLongerShared();
     }
 
     private boolean isOpenToAll(ResolvedVersion resolved) throws AgentException {

@@ -25,7 +25,7 @@ import dev.fileswarm.agent.sharing.history.store.HistoryLog;
 import dev.fileswarm.agent.sharing.history.store.HistoryStore;
 import dev.fileswarm.agent.sharing.history.store.KeptFile;
 import dev.fileswarm.agent.sharing.history.store.Pin;
-import dev.fileswarm.agent.sharing.link.LinkStore;
+import dev.fileswarm.agent.sharing.link.LinkSubjects;
 import dev.fileswarm.agent.sharing.tree.share.SharedTrees;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -48,9 +48,9 @@ public final class History implements HistoryService {
     private final Restorer restorer;
     private final HistoryStore store;
     private final SharedTrees trees;
-    private final LinkStore links;
+    private final LinkSubjects links;
 
-    public History(Restorer restorer, LinkStore links) {
+    public History(Restorer restorer, LinkSubjects links) {
         this.links = links;
         this.restorer = restorer;
         this.store = restorer.recorder().store();
@@ -220,8 +220,11 @@ public final class History implements HistoryService {
     public boolean forget(String reference) throws AgentException, IOException {
         Reference parsed = parse(reference);
         Reference artifact = parse(nameOf(parsed));
-        links.unpin(linked -> linked.artifact().equals(artifact)
-                && (!(parsed.selector() instanceof Reference.Version named) || named.number() == linked.number()));
+        links.store()
+                .unpin(linked -> linked.artifact().equals(artifact)
+                        && (!(parsed.selector() instanceof Reference.Version named)
+                                || named.number() == linked.number()));
+        links.review(artifact);
         return parsed.selector() instanceof Reference.Version version
                 ? store.erase(nameOf(parsed), version.number())
                 : store.erase(nameOf(parsed));

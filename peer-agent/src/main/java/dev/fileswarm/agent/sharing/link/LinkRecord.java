@@ -4,6 +4,7 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param root the gateway's path that it opens, with everything below
  * @param tree null unless that is in an artifact
  * @param drop null unless it takes uploads
+ * @param hasEnded whether its subject was removed. It then also has expired, which is what release 0.8.0 sees.
  */
 public record LinkRecord(
         String id,
@@ -29,7 +31,8 @@ public record LinkRecord(
         String subject,
         List<String> root,
         @Nullable Tree tree,
-        @Nullable Drop drop) {
+        @Nullable Drop drop,
+        boolean hasEnded) {
     private static final int NAME_DIGITS = 8;
 
     public LinkRecord {
@@ -41,13 +44,18 @@ public record LinkRecord(
     /**
      * A part of an artifact.
      *
-     * @param version the one that the link opens, or that its tag had at first
+     * @param version the one that the link opens, or else the last one to which it has followed its tag
      * @param tag null unless the link follows it
      * @param isPrivate whether its maker knew that the artifact is private
      * @param isPinned whether history keeps its files, and serves them to the link
      */
     public record Tree(
-            ArtifactVersion version, @Nullable String tag, String path, boolean isPrivate, boolean isPinned) {}
+            ArtifactVersion version, @Nullable String tag, String path, boolean isPrivate, boolean isPinned) {
+        Reference reference() {
+            return version.artifact()
+                    .withSelector(tag == null ? new Reference.Version(version.number()) : new Reference.Tag(tag));
+        }
+    }
 
     /**
      * Where uploads go.
@@ -77,17 +85,30 @@ public record LinkRecord(
         return new GuestLink(name(), url, subject, expires);
     }
 
+    /** Whether it was made for a folder, and not for a file. */
+    public boolean opensFolder() {
+        return url.endsWith("/");
+    }
+
+    public boolean pinsFiles() {
+        return tree != null && tree.isPinned();
+    }
+
     LinkRecord unpinned() {
-        return tree == null
-                ? this
-                : new LinkRecord(
-                        id,
-                        tokenHash,
-                        expires,
-                        url,
-                        subject,
-                        root,
-                        new Tree(tree.version(), tree.tag(), tree.path(), tree.isPrivate(), /* isPinned= */ false),
-                        drop);
+        Tree old = Objects.requireNonNull(tree);
+        return with(new Tree(old.version(), old.tag(), old.path(), old.isPrivate(), /* isPinned= */ false));
+    }
+
+    LinkRecord advancedTo(ArtifactVersion version) {
+        Tree old = Objects.requireNonNull(tree);
+        return with(new Tree(version, old.tag(), old.path(), old.isPrivate(), old.isPinned()));
+    }
+
+    LinkRecord endedAt(Instant time) {
+        return new LinkRecord(id, tokenHash, time, url, subject, root, tree, drop, /* hasEnded= */ true);
+    }
+
+    private LinkRecord with(Tree changed) {
+        return new LinkRecord(id, tokenHash, expires, url, subject, root, changed, drop, hasEnded);
     }
 }

@@ -56,7 +56,8 @@ public final class LinkStore {
     }
 
     public boolean isLive(LinkRecord link) {
-        return time.instant().isBefore(link.expires()) && find(link.id()).isPresent();
+        return time.instant().isBefore(link.expires())
+                && find(link.id()).filter(stored -> !stored.hasEnded()).isPresent();
     }
 
     /** The first to expire comes first. */
@@ -71,6 +72,28 @@ public final class LinkStore {
         StoredJson.write(fileOf(link), link);
         PlainFiles.forceFolder(folder);
         links.put(keyOf(link.id()), link);
+    }
+
+    /** Records the version to which a link has followed its tag. If that fails, the link keeps its former one and asks again. */
+    synchronized void advance(LinkRecord link, ArtifactVersion version) {
+        try {
+            if (isLive(link)) save(link.advancedTo(version));
+        } catch (IOException e) {
+            log.warn("cannot record the version of {}: {}", link.name(), e.toString());
+        }
+    }
+
+    /** Ends a link for good. A disk that has no room for the new record loses the old one instead. */
+    synchronized void end(LinkRecord link) {
+        if (!isLive(link)) return;
+        LinkRecord ended = link.endedAt(time.instant());
+        links.put(keyOf(link.id()), ended);
+        log.info("{} has ended, because {} was removed", link.name(), link.subject());
+        try {
+            save(ended);
+        } catch (IOException e) {
+            if (!fileOf(link).toFile().delete()) log.warn("cannot record the end of {}: {}", link.name(), e.toString());
+        }
     }
 
     /** Deletes links durably, and returns them. */
@@ -115,6 +138,14 @@ public final class LinkStore {
                     && link.tree().isPinned()
                     && versions.test(link.tree().version())) save(link.unpinned());
         }
+    }
+
+    /** Whether a link pins its files now, which may have changed since its record was read. */
+    public boolean stillPins(LinkRecord link) {
+        return find(link.id())
+                .filter(this::isLive)
+                .filter(LinkRecord::pinsFiles)
+                .isPresent();
     }
 
     public List<Pin> pins() {

@@ -46,6 +46,14 @@ record LinkRows(Output output, List<GuestLink> links) {
         return Map.of("links", links.stream().map(RecordFields::of).toList());
     }
 
+    /** Names the links that a command has ended since these were read. */
+    void noteEnded(Invocation invocation) throws IOException {
+        List<GuestLink> remaining = read(invocation).links();
+        for (GuestLink link : links) {
+            if (!remaining.contains(link)) output.note("ended " + link.name() + ", which opened " + link.subject());
+        }
+    }
+
     void noteThoseOf(List<Share> withdrawn) {
         for (GuestLink link : links) {
             if (withdrawn.stream()

@@ -105,7 +105,9 @@ public final class RmCommand extends Command {
         List<String> tags = isVersion || mayBeMistaken ? tagsOf(parsed) : List.of();
         boolean willBeRefused = !tags.isEmpty() && !force;
         if (!willBeRefused && !yes) new Confirmation(invocation()).beforeRemoval(parsed + extent);
+        LinkRows links = LinkRows.read(invocation());
         String removed = agent().call(agent -> removeWithHistory(agent, parsed));
+        links.noteEnded(invocation());
         if (!tags.isEmpty()) {
             output().note(Advice.of("also removed its tags: " + String.join(", ", tags) + "; to set one again: ")
                     .command("tag " + ShellWord.of(parsed.name().value()) + ":VERSION " + tags.getFirst()));

@@ -48,6 +48,13 @@ public final class ContentReader implements AutoCloseable {
         void write(ByteBuffer bytes) throws IOException;
     }
 
+    /** A reader's own source for bytes that the library lacks. */
+    @FunctionalInterface
+    public interface Fallback {
+        /** Fills the buffer with verified bytes, or returns false. */
+        boolean read(ByteBuffer into, long offset) throws IOException;
+    }
+
     /** Keeps cached chunks from being evicted until it is closed. */
     public interface Retention extends AutoCloseable {
         @Override
@@ -93,11 +100,17 @@ public final class ContentReader implements AutoCloseable {
     /** The same for ascending ranges, with read-ahead from one into the next. */
     public void copy(ScopedContent content, List<ByteSpan> spans, Sink sink)
             throws AgentException, IOException, InterruptedException {
+        copy(content, spans, (_, _) -> false, sink);
+    }
+
+    /** The same with a source that is asked before the swarm. */
+    public void copy(ScopedContent content, List<ByteSpan> spans, Fallback fallback, Sink sink)
+            throws AgentException, IOException, InterruptedException {
         if (spans.isEmpty()) return;
         ByteBuffer buffer =
                 Objects.requireNonNullElseGet(buffers.poll(), () -> ByteBuffer.allocateDirect(BUFFER_BYTES));
         try (ReadWindow window = new ReadWindow(cache, content, spans)) {
-            RangeCopy copy = new RangeCopy(content, swarm, fetches, window, timeouts, counters);
+            RangeCopy copy = new RangeCopy(content, swarm, fallback, fetches, window, timeouts, counters);
             for (ByteSpan span : spans) copy.copy(span, buffer, sink);
         } finally {
             buffers.offer(buffer);

@@ -26,6 +26,7 @@ final class RangeCopy {
     private final ChunkLayout layout;
     private final Library library;
     private final LocalData local;
+    private final ContentReader.Fallback fallback;
     private final ChunkSet heldAtStart;
     private final Fetches fetches;
     private final ReadWindow window;
@@ -36,6 +37,7 @@ final class RangeCopy {
     RangeCopy(
             ScopedContent content,
             ContentReader.Swarm swarm,
+            ContentReader.Fallback fallback,
             Fetches fetches,
             ReadWindow window,
             ContentReader.Timeouts timeouts,
@@ -44,6 +46,7 @@ final class RangeCopy {
         this.layout = content.layout();
         this.library = swarm.library();
         this.local = new LocalData(content, library, swarm.localUse());
+        this.fallback = fallback;
         this.heldAtStart = local.held();
         this.fetches = fetches;
         this.window = window;
@@ -90,7 +93,8 @@ final class RangeCopy {
         long position = start;
         while (position < end) {
             int length = (int) Math.min(buffer.capacity(), end - position);
-            if (!local.readFiles(buffer.clear().limit(length), position)) break;
+            buffer.clear().limit(length);
+            if (!local.readFiles(buffer, position) && !fallback.read(buffer.slice(), position)) break;
             counters.hitBytes().add(length);
             sink.write(buffer);
             hasSent = true;

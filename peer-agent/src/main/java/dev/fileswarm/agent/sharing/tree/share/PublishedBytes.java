@@ -26,6 +26,10 @@ public final class PublishedBytes implements EarlierBytes {
                 .toList());
     }
 
+    public boolean isEmpty() {
+        return newestFirst.isEmpty();
+    }
+
     /** Whether a copy has all of a tree, as far as the agent has noticed. */
     public boolean hasAllOf(String treeId) {
         return newestFirst.stream()

@@ -131,6 +131,21 @@ class GuestLinksTest extends TwoWritersFixture {
     }
 
     @Test
+    void a_link_to_a_removed_folder_does_not_open_its_namesake() throws Exception {
+        ok(push(anna, annas, "--readers", "ben"));
+        String url = link(anna, artifact, "--follow");
+        awaitStatus(url + "plan", 200);
+
+        assertThat(ok(anna.run("rm", artifact)))
+                .containsPattern("ended link:\\w+, which opened " + artifact + ":latest");
+        assertThat(anna.run("shares", "--json").out()).doesNotContain(url);
+        ok(push(anna, new TestTree().file("plan", "salaries").writeFolder(folder.resolve("other"))));
+
+        assertThat(fetch(url + "plan").statusCode()).isEqualTo(404);
+        assertThat(fetch(link(anna, artifact + "/plan", "--follow")).body()).isEqualTo("salaries");
+    }
+
+    @Test
     void it_says_so_if_it_cannot_pin() throws IOException {
         Files.writeString(annas.resolve("plan"), "second");
         ok(push(anna, annas));
