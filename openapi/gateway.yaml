@@ -222,12 +222,20 @@ paths:
       operationId: getLinkedVersion
       tags: [links]
       summary: List, search or download a linked version
+      description: If the version is a single file, a request without parameters gets that file.
       security: []
       parameters:
         - $ref: "#/components/parameters/q"
         - $ref: "#/components/parameters/folderFormat"
       responses:
-        "200": { $ref: "#/components/responses/Folder" }
+        "200":
+          description: The entries, the matches of a search, an archive, or the version's only file.
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Listing" } }
+            application/x-tar: {}
+            application/zip: {}
+            text/html: {}
+            "*/*": {}
         "403": { $ref: "#/components/responses/InvalidLink" }
         "404": { $ref: "#/components/responses/NotFound" }
         "410": { $ref: "#/components/responses/ExpiredLink" }

@@ -178,8 +178,22 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
         LinkRecord link = exchange.link();
         if (link != null && depth > 0 && link.opensFolder() == view.index().isSingleFile())
             throw Links.noLongerShared(); // a later version has a folder in place of the file, or the reverse
+        if (names.isEmpty() && view.index().isSingleFile() && wantsLinkedFile(exchange)) {
+            TreeEntry.File file = view.index().files().iterator().next();
+            view.sendAs(file.path(), exchange, file, modified);
+            return;
+        }
         int start = depth > 0 && view.index().isSingleFile() ? depth - 1 : depth; // a file keeps its name in its view
         sendEntry(exchange, view, String.join("/", names.subList(start, names.size())), modified);
+    }
+
+    /** The link to a version of one file ends with a slash. It stays a folder for queries, WebDAV and rclone, which parses the page. */
+    private static boolean wantsLinkedFile(Exchange exchange) throws Refusal {
+        return exchange.isBelowLink()
+                && !exchange.isPropfind()
+                && exchange.format().isEmpty()
+                && exchange.query("q").isEmpty()
+                && !exchange.header("User-Agent").orElse("").startsWith("rclone/");
     }
 
     private static void sendEntry(Exchange exchange, OpenTree tree, String path, Instant modified)

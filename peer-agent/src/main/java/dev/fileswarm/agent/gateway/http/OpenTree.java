@@ -84,7 +84,12 @@ public final class OpenTree implements AutoCloseable {
     /** Answers with a file of this tree, honouring ranges and conditions. Headers that the route has set are kept, ETag included. */
     public void send(Exchange exchange, TreeEntry.File file, Instant modified)
             throws AgentException, IOException, InterruptedException {
-        String name = TreePaths.name(exchange.path().getLast());
+        sendAs(TreePaths.name(exchange.path().getLast()), exchange, file, modified);
+    }
+
+    /** The same under a name that the request's path lacks. */
+    void sendAs(String name, Exchange exchange, TreeEntry.File file, Instant modified)
+            throws AgentException, IOException, InterruptedException {
         new ServedFile(name, file.content(), modified)
                 .send(exchange, (offset, length, sink) -> copy(file.bodyOffset() + offset, length, sink));
     }

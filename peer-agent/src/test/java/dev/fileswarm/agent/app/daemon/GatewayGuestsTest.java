@@ -270,6 +270,25 @@ class GatewayGuestsTest {
     }
 
     @Test
+    void answersTheLinkOfASingleFileWithTheFile() throws Exception {
+        agents.push(Files.writeString(folder.resolve("slides.pdf"), "%PDF slides"), "talk");
+        String link = linkTo("anna/talk");
+
+        HttpResponse<String> file = gateway.text(link);
+
+        assertThat(file.body()).isEqualTo("%PDF slides");
+        assertThat(header(file, "Content-Type")).isEqualTo("application/pdf");
+        assertThat(header(file, "Content-Disposition")).contains("filename=\"slides.pdf\"");
+        assertThat(gateway.text(link, "Range", "bytes=5-").body()).isEqualTo("slides");
+        assertThat(gateway.text(link + "slides.pdf").body()).isEqualTo("%PDF slides");
+        assertThat(unzip(gateway.get(link + "?format=zip").body())).containsKey("talk/slides.pdf");
+        for (Form form : List.of(Form.JSON, Form.SEARCH, Form.DRIVE))
+            assertThat(read(form, link).body()).as("%s", form).contains("slides.pdf");
+        assertThat(gateway.text(link, "User-Agent", "rclone/v1.60.1").body()).contains("href=\"slides.pdf\"");
+        assertThat(get("/artifacts/anna/talk/v1/").body()).contains("href=\"slides.pdf\"");
+    }
+
+    @Test
     void describesFoldersWithThePathsThatTheClientKnows() throws Exception {
         String link = linkTo("anna/lab/docs");
         String deep = "/team" + link + "deep/";
