@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.serve;
 
+import dev.fileswarm.agent.base.libc.Libc;
 import io.methvin.watcher.DirectoryChangeEvent;
 import io.methvin.watcher.DirectoryChangeListener;
 import io.methvin.watcher.DirectoryWatcher;
@@ -19,7 +20,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the operating system's events for a folder to a listener, and reports when it cannot watch. */
+/**
+ * Passes the operating system's events for a folder to a listener, and reports when it cannot watch. Linux needs a watch for each subfolder,
+ * which {@link InotifyWatches} keeps. On other systems, {@link DirectoryWatcher} watches the whole tree at once.
+ */
 @NullMarked
 public final class FolderEvents implements DirectoryChangeListener, Closeable {
     private final Path folder;
@@ -27,7 +31,7 @@ public final class FolderEvents implements DirectoryChangeListener, Closeable {
     private final Consumer<Path> touched;
     private final Consumer<Throwable> onFailure;
     private final ExecutorService thread;
-    private @Nullable DirectoryWatcher watcher;
+    private @Nullable Closeable watcher;
 
     private FolderEvents(
             Path folder, Predicate<Path> isLeftOut, Consumer<Path> touched, Consumer<Throwable> onFailure) {
@@ -49,25 +53,38 @@ public final class FolderEvents implements DirectoryChangeListener, Closeable {
             Path folder, Predicate<Path> isLeftOut, Consumer<Path> touched, Consumer<Throwable> onFailure) {
         FolderEvents events = new FolderEvents(folder, isLeftOut, touched, onFailure);
         try {
-            events.watch();
+            if (Libc.IS_LINUX) events.watchEachFolder();
+            else events.watchTree();
         } catch (IOException e) {
             onFailure.accept(e);
         }
         return events;
     }
 
-    private void watch() throws IOException {
-        watcher = DirectoryWatcher.builder()
+    private void watchEachFolder() throws IOException {
+        InotifyWatches watches = new InotifyWatches(folder, isLeftOut, touched);
+        watcher = watches;
+        try {
+            watches.watchAll();
+        } catch (IOException e) {
+            close(); // other programs of this user need the watches that were taken
+            throw e;
+        }
+        thread.execute(() -> watches.run(this::onException));
+    }
+
+    private void watchTree() throws IOException {
+        DirectoryWatcher tree = DirectoryWatcher.builder()
                 .paths(List.of(folder))
                 .fileHashing(false)
-                // Watches are scarce, so folders that are left out get none.
                 .fileTreeVisitor(
                         (start, onFolder, _) -> FolderScan.walk(start, isLeftOut, onFolder::call, (_, _) -> {}))
                 .listener(this)
                 .build();
-        CompletableFuture<Void> watching = watcher.watchAsync(thread);
+        watcher = tree::close;
+        CompletableFuture<Void> watching = tree.watchAsync(thread);
         if (watching.isCompletedExceptionally()) {
-            close(); // other programs of this user need the watches that were taken
+            close();
             Throwable failure = watching.exceptionNow();
             onFailure.accept(Objects.requireNonNullElse(failure.getCause(), failure));
         }

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.swarm.serve.WatchedFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,6 +43,20 @@ class WatchTest extends WatchFixture {
         Path got = download(DOCS);
         assertThat(got.toFile().list()).containsExactlyInAnyOrder("ballast", "moved");
         assertThat(got.resolve("moved/b.txt")).hasContent("edited");
+    }
+
+    @Test
+    void folders_that_are_moved_out_lose_their_watches() throws Exception {
+        for (int number = 0; number < 200; number++) Files.createDirectories(docs.resolve("runs/" + number));
+        Path archive = Files.createDirectory(folder.resolve("archive"));
+        watch(5);
+        assertThat(WatchedFolders.below(docs)).hasSize(203);
+
+        for (int number = 0; number < 200; number++)
+            Files.move(docs.resolve("runs/" + number), archive.resolve("run" + number));
+
+        await().untilAsserted(() -> assertThat(WatchedFolders.below(archive)).isEmpty());
+        assertThat(WatchedFolders.below(docs)).containsExactlyInAnyOrder("", "sub", "runs");
     }
 
     @Test

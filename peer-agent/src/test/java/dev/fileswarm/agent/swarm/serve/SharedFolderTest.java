@@ -67,6 +67,18 @@ class SharedFolderTest {
     }
 
     @Test
+    void a_subfolder_that_is_moved_out_loses_its_watch(@TempDir Path outside) throws Exception {
+        Path subfolder = Files.createDirectory(folder.resolve("sub"));
+        try (SharedFolder _ = share()) {
+            assertThat(WatchedFolders.below(folder)).hasSize(2);
+            Files.move(subfolder, outside.resolve("sub"));
+
+            await().untilAsserted(
+                            () -> assertThat(WatchedFolders.below(outside)).isEmpty());
+        }
+    }
+
+    @Test
     void what_lies_in_the_folder_is_shared_but_links_and_dot_files() throws Exception {
         content.writeTo(folder.resolve("film.mkv"));
         Path deep = Files.createDirectories(folder.resolve("a/b c/d"));
