@@ -22,7 +22,7 @@ public final class Permissions {
     private static final int SET_ID_AND_STICKY = 07000;
     private static final int SETGID = 02000;
     private static final int OWNER_READ_WRITE = 0600;
-    static final int OWNER_EXECUTE = 0100;
+    public static final int OWNER_EXECUTE = 0100;
     private static final int GROUP = 0070;
     private static final int OTHERS = 0007;
     private static final int READ = 0444;
@@ -42,12 +42,17 @@ public final class Permissions {
         replace(from, to, mode -> mode);
     }
 
-    /** Like {@link #replaceKeeping(Path, Path)}, for a file of a tree, whose id says whether it is executable. */
-    public static void replaceKeeping(Path from, Path to, boolean isExecutable) throws IOException {
+    /** Like {@link #replaceKeeping(Path, Path)}, for a file of a tree, whose id says whether it is executable. It keeps no permission beyond the limit. */
+    public static void replaceKeeping(Path from, Path to, boolean isExecutable, int limit) throws IOException {
         replace(from, to, mode -> {
-            if (isExecutable == ((mode & OWNER_EXECUTE) != 0)) return mode;
-            return isExecutable ? mode | OWNER_EXECUTE | ((mode & READ) >> 2) : mode & ~EXECUTE;
+            if (isExecutable == ((mode & OWNER_EXECUTE) != 0)) return mode & limit;
+            return (isExecutable ? mode | OWNER_EXECUTE | ((mode & READ) >> 2) : mode & ~EXECUTE) & limit;
         });
+    }
+
+    /** Takes away the permissions beyond a limit. */
+    public static void restrict(Path path, int limit) throws IOException {
+        set(path, modeOf(path) & limit);
     }
 
     private static void replace(Path from, Path to, IntUnaryOperator adjust) throws IOException {

@@ -36,13 +36,17 @@ public record FileStatus(Kind kind, int mode, long device, int links, FileIdenti
     }
 
     public static FileStatus of(int mode, long device, int links, FileIdentity identity) {
-        Kind kind = switch (mode & S_IFMT) {
+        return new FileStatus(kindOf(mode), mode, device, links, identity);
+    }
+
+    /** The type that the bits of a mode name. */
+    public static Kind kindOf(int mode) {
+        return switch (mode & S_IFMT) {
             case S_IFDIR -> Kind.FOLDER;
             case S_IFREG -> Kind.FILE;
             case S_IFLNK -> Kind.LINK;
             default -> Kind.SPECIAL;
         };
-        return new FileStatus(kind, mode, device, links, identity);
     }
 
     /** Follows no link at the end of the path. Returns null if the path is missing, and fails if it cannot be examined. */

@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -33,6 +34,7 @@ public final class TarOutput extends OutputStream {
     private final Iterator<ByteSpan> spans;
     private final String topFolder;
     private final Iterator<TreeEntry> entries;
+    private final ToIntFunction<TreeEntry> modeLimits;
     private final OutputStream buffered;
     private final TarArchiveOutputStream tar;
     private final boolean isBare;
@@ -53,6 +55,18 @@ public final class TarOutput extends OutputStream {
     /** Starts an archive that has the tree in a folder of the given name. */
     public TarOutput(TreeIndex index, PathFilter filter, String topFolder, OutputStream destination)
             throws IOException {
+        this(index, filter, topFolder, _ -> Modes.ALL, destination);
+    }
+
+    /** The same, with the most permissions that each entry may have. The top folder has the empty path. */
+    public TarOutput(
+            TreeIndex index,
+            PathFilter filter,
+            String topFolder,
+            ToIntFunction<TreeEntry> modeLimits,
+            OutputStream destination)
+            throws IOException {
+        this.modeLimits = modeLimits;
         this.spans = filter.spansOf(index).iterator();
         this.topFolder = topFolder;
         this.entries = filter.entriesOf(index).iterator();
@@ -63,7 +77,8 @@ public final class TarOutput extends OutputStream {
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
         tar.setAddPaxHeadersForNonAsciiNames(true);
-        tar.putArchiveEntry(header("", TarConstants.LF_DIR, EXECUTABLE_MODE));
+        tar.putArchiveEntry(
+                header("", TarConstants.LF_DIR, EXECUTABLE_MODE & modeLimits.applyAsInt(new TreeEntry.Folder(""))));
         advanceToNextFile();
     }
 
@@ -147,9 +162,10 @@ public final class TarOutput extends OutputStream {
 
     private TarArchiveEntry header(TreeEntry entry) {
         return switch (entry) {
-            case TreeEntry.Folder folder -> header(folder.path() + "/", TarConstants.LF_DIR, EXECUTABLE_MODE);
+            case TreeEntry.Folder folder ->
+                header(folder.path() + "/", TarConstants.LF_DIR, EXECUTABLE_MODE & modeLimits.applyAsInt(folder));
             case TreeEntry.File file -> {
-                int mode = file.isExecutable() ? EXECUTABLE_MODE : FILE_MODE;
+                int mode = (file.isExecutable() ? EXECUTABLE_MODE : FILE_MODE) & modeLimits.applyAsInt(file);
                 TarArchiveEntry header = header(file.path(), TarConstants.LF_NORMAL, mode);
                 header.setSize(file.sizeBytes());
                 yield header;

@@ -90,6 +90,11 @@ public final class TreeIndex implements AutoCloseable {
         return subtree == null ? "" : subtree.root().path();
     }
 
+    /** The path that an entry of this view has in the whole tree. */
+    public String outerPath(String inner) {
+        return subtree == null ? inner : subtree.outer(inner);
+    }
+
     /** A file of this view with the path that it has in the whole tree. */
     public TreeEntry.File outer(TreeEntry.File inner) {
         return subtree == null

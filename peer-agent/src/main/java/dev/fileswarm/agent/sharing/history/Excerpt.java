@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.tree.TarOutput;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.AssembledTree;
+import dev.fileswarm.agent.content.tree.staging.ModeLimits;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -121,9 +122,10 @@ record Excerpt(HeldFiles held, String reference, boolean isPrivate, TreeIndex in
     }
 
     /** The caller places and closes the result. */
-    AssembledTree assemble(Path target, @Nullable UpdatePlan plan, @Nullable Umask umask, HashProgress progress)
+    AssembledTree assemble(
+            Path target, @Nullable UpdatePlan plan, @Nullable Umask umask, ModeLimits limits, HashProgress progress)
             throws AgentException, IOException, InterruptedException {
-        AssembledTree tree = new AssembledTree(index, filter, target, plan, umask);
+        AssembledTree tree = new AssembledTree(index, filter, target, plan, umask, limits);
         try {
             tree.<AgentException>fill((file, staged) -> held.write(index.outer(file), staged), progress);
             return tree;
@@ -134,8 +136,8 @@ record Excerpt(HeldFiles held, String reference, boolean isPrivate, TreeIndex in
     }
 
     /** Writes a file's bytes, or a tar stream that has the files in a folder of this name. */
-    void stream(String name, OutputStream out) throws AgentException, IOException {
-        TarOutput tar = index.isSingleFile() ? null : new TarOutput(index, filter, name, out);
+    void stream(String name, ModeLimits limits, OutputStream out) throws AgentException, IOException {
+        TarOutput tar = index.isSingleFile() ? null : new TarOutput(index, filter, name, limits::of, out);
         for (Iterator<TreeEntry.File> rest = files().iterator(); rest.hasNext(); ) {
             if (tar != null) tar.skipToFile();
             held.write(index.outer(rest.next()), tar == null ? out : tar);

@@ -147,13 +147,13 @@ public final class History implements HistoryService {
     @Override
     public FetchReport restore(FetchRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return run(request, excerpt -> restorer.write(excerpt, request, listener));
+        return run(request, (excerpt, modes) -> restorer.write(excerpt, modes, request, listener));
     }
 
     @Override
     public FetchReport stream(FetchRequest request, OutputStream out)
             throws AgentException, IOException, InterruptedException {
-        return run(request, excerpt -> restorer.stream(excerpt, request, out));
+        return run(request, (excerpt, modes) -> restorer.stream(excerpt, modes, request, out));
     }
 
     private FetchReport run(FetchRequest request, Restorer.Action action)
@@ -162,14 +162,14 @@ public final class History implements HistoryService {
             ArtifactVersion listed = resolve(version.tree().reference());
             try (HeldFiles held = restorer.open(nameOf(listed.artifact()));
                     Excerpt excerpt = Excerpt.of(held, version.tree())) {
-                return action.run(excerpt);
+                return action.run(excerpt, FormerModes.ofVersion(held.timeline().records(), listed.number()));
             }
         }
         Map.Entry<String, KeptFile> found = find(request.content());
         KeptFile kept = found.getValue();
         try (HeldFiles held = restorer.open(found.getKey());
                 Excerpt excerpt = Excerpt.of(held, List.of(kept.file()), kept.path(), kept.isPrivate())) {
-            return action.run(excerpt);
+            return action.run(excerpt, FormerModes.ofFile(held.timeline().records(), kept));
         }
     }
 
@@ -187,10 +187,10 @@ public final class History implements HistoryService {
             throws AgentException, IOException, InterruptedException {
         try (HeldFiles held = restorer.open(nameOf(parse(folder.artifact())))) {
             Set<String> wanted = new TreeSet<>(paths);
-            List<TreeEntry.File> files = MissingFile.findIn(folder, held).stream()
-                    .map(MissingFile::file)
-                    .filter(file -> wanted.contains(file.path()))
+            List<MissingFile> missing = MissingFile.findIn(folder, held).stream()
+                    .filter(deleted -> wanted.contains(deleted.file().path()))
                     .toList();
+            List<TreeEntry.File> files = missing.stream().map(MissingFile::file).toList();
             files.forEach(file -> wanted.remove(file.path()));
             if (!wanted.isEmpty())
                 throw lacking(
@@ -200,6 +200,7 @@ public final class History implements HistoryService {
             try (Excerpt excerpt = Excerpt.of(held, files, "", folder.isPrivate())) {
                 return restorer.write(
                         excerpt,
+ FormerModes.ofDeleted(held.timeline().records(), missing),
                         FetchRequest.whole(
                                 excerpt.index().body(),
                                 Objects.requireNonNull(path.getParent()),

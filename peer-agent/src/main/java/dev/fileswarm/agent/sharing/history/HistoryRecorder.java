@@ -3,6 +3,7 @@ package dev.fileswarm.agent.sharing.history;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -20,6 +21,7 @@ import dev.fileswarm.agent.service.history.Superseded;
 import dev.fileswarm.agent.sharing.artifact.Artifacts;
 import dev.fileswarm.agent.sharing.artifact.TagReading;
 import dev.fileswarm.agent.sharing.artifact.VersionProof;
+import dev.fileswarm.agent.sharing.history.store.HistoryLog;
 import dev.fileswarm.agent.sharing.history.store.HistoryStore;
 import dev.fileswarm.agent.sharing.history.store.Intake;
 import dev.fileswarm.agent.sharing.history.store.KeptFile;
@@ -83,7 +85,8 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
             if (pair.former() instanceof TreeEntry.File file)
                 intake.add(file, reasonFor(pair), null, target -> published.preserve(file, target));
         });
-        intake.commit(recordBase(folder.artifact(), former), former.hasPrivateFiles());
+        long version = recordBase(folder.artifact(), former);
+        intake.commit(version, former.hasPrivateFiles(), store.records(folder.artifact()).modes().get(version));
     }
 
     /** Keeps the files that an update destroys, or names them, and sets conflicts aside. Returns null if it only adds files. */
@@ -96,7 +99,8 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
             Checkout base = update.base();
             if (base != null) version = recordBase(update.artifact(), base);
             collect(update, intake);
-            intake.commit(version, update.isPrivate() || (base != null && base.hasPrivateFiles())).stream()
+            Modes modes = modesBefore(update, version);
+            intake.commit(version, update.isPrivate() || (base != null && base.hasPrivateFiles()), modes).stream()
                     .filter(file -> file.reason() == KeptFile.Reason.DISCARDED)
                     .limit(PathList.MAX_PATHS)
                     .forEach(file -> discarded.put(file.path(), file.content()));
@@ -111,6 +115,23 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
         String root = update.index().rootPath();
         String former = version == 0 ? null : update.artifact() + ":v" + version + (root.isEmpty() ? "" : "/" + root);
         return new Superseded(former, changes.changed(), changes.removed(), discarded, notKept, setAside);
+    }
+
+    /** Returns the modes of what an update replaces. The user may have restricted them since they were recorded for its base. */
+    private Modes modesBefore(Update update, long version) throws IOException {
+        Modes known = store.records(update.artifact()).modes().get(version);
+        Modes found = update.plan().modesBefore(Objects.requireNonNullElse(known, Modes.OWNER_ONLY));
+        Modes both = known == null ? found : found.and(known);
+        if (version != 0 && (known != null || update.plan().isWhole())) recordModes(update.artifact(), version, both);
+        return both;
+    }
+
+    private void recordModes(String artifact, long version, Modes modes) {
+        try {
+            store.recordModes(artifact, version, modes);
+        } catch (IOException e) {
+            log.warn("history cannot record the modes of {}:v{}: {}", artifact, version, e.toString());
+        }
     }
 
     /** The original of an edited file is only in a cache, which the update may replace. */
@@ -157,17 +178,37 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
     }
 
     @Override
-    public void pushed(ArtifactVersion version, Path index) {
+    public void pushed(ArtifactVersion version, Path index, Modes modes) {
+        if (!store.isOn()) return;
         try {
-            if (store.isOn()) store.record(version, VersionStep.Holding.WHOLE, index);
+            store.record(version, VersionStep.Holding.WHOLE, index);
+            recordModes(version.owner() + "/" + version.name(), version.number(), modes);
         } catch (IOException e) {
             log.warn("history cannot record {}: {}", version.reference(), e.toString());
         }
     }
 
-    /** Records a finished download. */
-    public void received(TreeRequest tree, boolean isWhole, Path index) {
-        if (store.isOn() && tree.hardLinks() == null) record(tree.artifact(), KnownVersion.of(tree), isWhole, index);
+    /** Reads the modes at the target of a finished download. */
+    public interface ModeReader {
+        /** @param earlier has the modes of the files that the user has deleted there */
+        Modes read(Modes earlier) throws IOException;
+    }
+
+    /** Records a finished download. A further copy of a version leaves its modes as they are. */
+    public void received(TreeRequest tree, boolean isWhole, Path index, ModeReader reader) {
+        if (!store.isOn() || tree.hardLinks() != null) return;
+        try {
+            HistoryLog before = store.records(tree.artifact());
+            if (!record(tree.artifact(), KnownVersion.of(tree), isWhole, index)
+                    || before.has(tree.version(), tree.id(), VersionStep.Holding.PART)) return;
+            Modes earlier = before.steps().isEmpty() ? Modes.ANY : before.lastModes();
+            // A part says nothing about the other files, which this machine may have from other versions.
+            if (isWhole)
+                recordModes(tree.artifact(), tree.version(), reader.read(Objects.requireNonNullElse(earlier, Modes.OWNER_ONLY)));
+            else if (earlier != null) recordModes(tree.artifact(), tree.version(), reader.read(earlier).and(earlier));
+        } catch (IOException e) {
+            log.info("history cannot read the modes of {}: {}", tree.reference(), e.toString());
+        }
     }
 
     /** A crash or an earlier release may have left the base unrecorded. Returns its number, or 0 if history cannot list it. */

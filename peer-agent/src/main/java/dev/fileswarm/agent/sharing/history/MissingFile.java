@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.history.DeletedFile;
 import dev.fileswarm.agent.sharing.history.store.KeptFile;
+import dev.fileswarm.agent.sharing.history.store.VersionStep;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -19,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The last state of a file that a working copy lacks.
  *
+ * @param version the last one that had it; 0 if that is unknown
  * @param time when a push or an update dropped it; null if the last version has it
  */
-record MissingFile(TreeEntry.File file, @Nullable Instant time) {
+record MissingFile(
+        TreeEntry.File file, long version, @Nullable Instant time) {
     /** Returns those that can be restored, in index order. */
     static List<MissingFile> findIn(FolderStatus folder, HeldFiles held) {
         Path root = Path.of(folder.path());
@@ -34,10 +37,16 @@ record MissingFile(TreeEntry.File file, @Nullable Instant time) {
         Map<String, MissingFile> byPath = new TreeMap<>(TreePaths::compare);
         for (KeptFile kept : held.timeline().records().files()) {
             if (kept.reason() == KeptFile.Reason.DELETED && isMissing.test(kept.file()))
-                byPath.put(kept.path(), new MissingFile(kept.file(), Instant.ofEpochMilli(kept.timeMillis())));
+                byPath.put(
+                        kept.path(),
+                        new MissingFile(kept.file(), kept.version(), Instant.ofEpochMilli(kept.timeMillis())));
         }
+        List<VersionStep> steps = held.timeline().records().steps();
         for (TreeEntry.File file : held.timeline().lastFiles()) {
-            if (isMissing.test(file)) byPath.put(file.path(), new MissingFile(file, null));
+            if (isMissing.test(file))
+                byPath.put(
+                        file.path(),
+                        new MissingFile(file, steps.getLast().version().number(), null));
         }
         return List.copyOf(byPath.values());
     }

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.AssembledTree;
+import dev.fileswarm.agent.content.tree.staging.ModeLimits;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.content.tree.staging.UpdateRules;
 import dev.fileswarm.agent.service.download.FetchReport;
@@ -21,6 +22,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TreeProblems;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.HashingEvents;
 import dev.fileswarm.agent.service.history.Superseded;
@@ -93,18 +95,44 @@ public final class Restorer {
         }
     }
 
-    /** Stages those files. */
+    /** The most permissions that a download may give, whatever its source. Takes no target for a stream. */
+    public ModeLimits limitsOf(FetchRequest.Tree request, TreeIndex view, @Nullable Path target, boolean isWorkingCopy)
+            throws IOException {
+        if (request.subscribedVersion().isPresent()) return ModeLimits.NONE;
+        return FormerModes.ofDownload(recorder.store().records(request.tree().artifact()), request.tree(), isWorkingCopy)
+                .limits(view, target);
+    }
+
+    /** Stages the files of a download that history {@link #has}. */
     public AssembledTree assemble(
             FetchRequest.Tree request,
             TreeIndex view,
             PathFilter filter,
             @Nullable UpdatePlan plan,
-            HashProgress progress)
+            AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         try (HeldFiles held = open(request.tree().artifact())) {
-            return Excerpt.of(held, request.tree(), view, filter)
-                    .assemble(request.target(), plan, request.destination().umask(), progress);
+            FormerModes modes = FormerModes.ofVersion(held.timeline().records(), request.tree().version());
+            return assemble(Excerpt.of(held, request.tree(), view, filter), modes, request, plan, listener);
         }
+    }
+
+    private static AssembledTree assemble(
+            Excerpt excerpt, FormerModes modes, FetchRequest request, @Nullable UpdatePlan plan, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (!modes.isKnown() && (plan == null || plan.changes().added().count() > 0))
+            listener.on(new AgentEvent.Note(
+                    "history has no record of the permissions, so only you can read the new files; change that with chmod"));
+        return excerpt.assemble(
+                request.target(),
+                plan,
+                request.destination().umask(),
+                modes.limits(excerpt.index(), request.target()),
+                copying(request, listener));
+    }
+
+    private static HashProgress copying(FetchRequest request, AgentListener listener) {
+        return new HashingEvents(request.fileName(), listener).as(StepProgress.COPYING);
     }
 
     /** Restores a path that is downloaded into a working copy of its artifact, where it is an edit and no copy of its own. */
@@ -121,7 +149,7 @@ public final class Restorer {
                 .map(folder -> Path.of(folder.path()))
                 .toList();
         if (copies.contains(target) || copies.stream().noneMatch(target::startsWith)) return Optional.empty();
-        return ifComplete(request, excerpt -> write(excerpt, request, listener));
+        return ifComplete(request, (excerpt, modes) -> write(excerpt, modes, request, listener));
     }
 
     /** Streams a version that no copy of this machine has any more. */
@@ -133,12 +161,12 @@ public final class Restorer {
                         copy -> copy.origin() != TreeCopy.Origin.DOWNLOADED
                                 || request.tree().choice() != null)
                 .hasAllOf(request.tree().id());
-        return isServed ? Optional.empty() : ifComplete(request, excerpt -> stream(excerpt, request, out));
+        return isServed ? Optional.empty() : ifComplete(request, (excerpt, modes) -> stream(excerpt, modes, request, out));
     }
 
     /** What to do with an open excerpt. */
     interface Action {
-        FetchReport run(Excerpt excerpt) throws AgentException, IOException, InterruptedException;
+        FetchReport run(Excerpt excerpt, FormerModes modes) throws AgentException, IOException, InterruptedException;
     }
 
     private Optional<FetchReport> ifComplete(FetchRequest.Tree request, Action action)
@@ -147,7 +175,7 @@ public final class Restorer {
                 Excerpt excerpt = tryOpen(held, request.tree())) {
             return excerpt == null || excerpt.missing(null).findAny().isPresent()
                     ? Optional.empty()
-                    : Optional.of(action.run(excerpt));
+                    : Optional.of(action.run(excerpt, FormerModes.ofVersion(held.timeline().records(), request.tree().version())));
         }
     }
 
@@ -159,23 +187,22 @@ public final class Restorer {
         }
     }
 
-    FetchReport stream(Excerpt excerpt, FetchRequest request, OutputStream out) throws AgentException, IOException {
+    FetchReport stream(Excerpt excerpt, FormerModes modes, FetchRequest request, OutputStream out) throws AgentException, IOException {
         begin(excerpt, request);
         excerpt.requireFiles(null);
-        excerpt.stream(request.fileName(), out);
+        excerpt.stream(request.fileName(), modes.limits(excerpt.index(), null), out);
         return report(excerpt, request, Path.of("-"), null);
     }
 
-    FetchReport write(Excerpt excerpt, FetchRequest request, AgentListener listener)
+    FetchReport write(Excerpt excerpt, FormerModes modes, FetchRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         begin(excerpt, request);
-        HashProgress progress = new HashingEvents(request.fileName(), listener).as(StepProgress.COPYING);
+        HashProgress progress = copying(request, listener);
         try (KeyedLock.Held _ = targets.acquire(request.target())) {
             UpdatePlan plan =
                     Files.exists(request.target(), LinkOption.NOFOLLOW_LINKS) ? plan(excerpt, request, progress) : null;
             excerpt.requireFiles(plan);
-            try (AssembledTree tree = excerpt.assemble(
-                    request.target(), plan, request.destination().umask(), progress)) {
+            try (AssembledTree tree = assemble(excerpt, modes, request, plan, listener)) {
                 Superseded superseded = plan == null
                         ? null
                         : recorder.prepare(

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.staging.AssembledTree;
+import dev.fileswarm.agent.content.tree.staging.ModeLimits;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -60,7 +61,8 @@ record Reviver(Restorer restorer, SharedTrees trees, Artifacts artifacts) {
                                 version,
                                 index,
                                 target -> {
-                                    try (AssembledTree files = excerpt.assemble(target, null, null, progress)) {
+                                    try (AssembledTree files =
+                                            excerpt.assemble(target, null, null, ModeLimits.NONE, progress)) {
                                         files.place();
                                     }
                                 },

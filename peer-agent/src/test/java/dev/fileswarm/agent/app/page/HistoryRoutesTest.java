@@ -9,6 +9,7 @@ import dev.fileswarm.agent.app.page.HistoryRoutes.Copy;
 import dev.fileswarm.agent.app.page.HistoryRoutes.Restore;
 import dev.fileswarm.agent.app.page.HistoryRoutes.RestoreDeleted;
 import dev.fileswarm.agent.app.page.HistoryRoutes.RevisionId;
+import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.history.TextPatch;
 import java.nio.file.Files;
@@ -80,6 +81,32 @@ class HistoryRoutesTest {
         try (OpenPage page = open("anna")) {
             restoreNewest(page, new ArtifactFile("anna/memo", "memo.txt"), memo);
             assertThat(memo).hasContent("pushed");
+        }
+    }
+
+    @Test
+    void restored_files_and_their_new_folders_get_their_former_modes() throws Exception {
+        Path lab = source.resolve("lab");
+        Files.setAttribute(notes, "unix:mode", 0640);
+        Files.setAttribute(lab, "unix:mode", 0750);
+        agents.push(source, "docs");
+        var deleted = new RestoreDeleted(new Copy("anna/docs", source.toString()), List.of("lab/notes"));
+        try (OpenPage page = open("anna")) {
+            String content =
+                    page.post("history/revisions", NOTES).at("/0/content").asString();
+            var state = new Restore(NOTES, new RevisionId(content, null), source.toString());
+            Files.writeString(source.resolve("other"), "text");
+            for (boolean isDeletionPushed : List.of(false, true)) {
+                for (var call : Map.of("history/restore", state, "history/deleted/restore", deleted)
+                        .entrySet()) {
+                    Folders.deleteRecursively(lab);
+                    if (isDeletionPushed) agents.push(source, "docs");
+                    page.post(call.getKey(), call.getValue());
+
+                    assertThat(Files.getAttribute(notes, "unix:mode")).isEqualTo(0100640);
+                    assertThat(Files.getAttribute(lab, "unix:mode")).isEqualTo(040750);
+                }
+            }
         }
     }
 

@@ -31,7 +31,7 @@ class PermissionsTest {
         Path target = Files.writeString(folder.resolve("target"), "old");
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString(before));
 
-        Permissions.replaceKeeping(Files.writeString(folder.resolve("staged"), "new"), target, isExecutable);
+        Permissions.replaceKeeping(Files.writeString(folder.resolve("staged"), "new"), target, isExecutable, 0777);
 
         assertThat(target).hasContent("new");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))

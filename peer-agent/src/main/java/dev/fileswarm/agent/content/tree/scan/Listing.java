@@ -4,6 +4,7 @@ import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.IndexWriter;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.TimestampGuard;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -45,6 +46,7 @@ final class Listing implements FolderWalk.Visitor {
     private final LateChanges lateChanges;
     private final SecondLook secondLook;
     private final BitSet keyless = new BitSet();
+    private final Modes.Builder modes = new Modes.Builder();
     /** The folders that lead to the current entry, outermost first. */
     private final List<FileStatus> parents = new ArrayList<>();
 
@@ -82,6 +84,7 @@ final class Listing implements FolderWalk.Visitor {
             Listing listing = new Listing(source, options, draft, identities, secrets);
             if (source.isFolder()) {
                 listing.parents.add(source.status());
+                listing.modes.add("", source.status());
                 FolderWalk.walk(source, options, options.screen().cache(), listing);
             } else {
                 listing.parents.add(FileStatus.of(source.root().resolveSibling(".")));
@@ -107,6 +110,10 @@ final class Listing implements FolderWalk.Visitor {
     /** See {@link dev.fileswarm.agent.content.tree.TreeMetadata#keyless}. */
     BitSet keyless() {
         return keyless;
+    }
+
+    Modes modes() {
+        return modes.build(/* isTypical= */ true);
     }
 
     /** Checks the links of the finished draft, and sums it up. */
@@ -138,6 +145,7 @@ final class Listing implements FolderWalk.Visitor {
 
     @Override
     public void entry(String path, Path location, FileStatus status) throws IOException {
+        modes.add(path, status);
         switch (options.screen().choose(path, location, status)) {
             case ScanScreen.Plain.TAKE -> add(path, location, status);
             case ScanScreen.Plain.SEARCH -> {

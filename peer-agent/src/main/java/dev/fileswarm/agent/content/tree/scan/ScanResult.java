@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.base.model.Manifest;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.TreeId;
 import dev.fileswarm.protocol.content.ContentId;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytesRead the bytes that were hashed, as opposed to known from the previous scan
  */
 public record ScanResult(
-        TreeId id, Manifest manifest, @Nullable ContentId cuts, long bytesRead, ScanSummary summary) {
+        TreeId id, Manifest manifest, @Nullable ContentId cuts, long bytesRead, ScanSummary summary, Modes modes) {
     public ContentId body() {
         return manifest.content();
     }

@@ -163,7 +163,7 @@ public final class TreeScanner {
                 } else {
                     files.requireUnchanged(draft.files(files.readFiles()::get));
                 }
-                return new ScanResult(TreeId.of(into.index()), manifest, cutList, bytesRead, summary);
+                return new ScanResult(TreeId.of(into.index()), manifest, cutList, bytesRead, summary, listing.modes());
             }
         }
     }

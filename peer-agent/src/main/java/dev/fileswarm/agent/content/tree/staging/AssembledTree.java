@@ -30,17 +30,25 @@ public final class AssembledTree implements Closeable {
     private final Path target;
     private final @Nullable UpdatePlan plan;
     private final @Nullable Umask umask;
+    private final ModeLimits limits;
     private final StagingFolder staging;
 
     /** Takes no plan if the target is to be created. Only one may be open for a target, since it deletes what a killed one has left. */
     public AssembledTree(
-            TreeIndex index, PathFilter filter, Path target, @Nullable UpdatePlan plan, @Nullable Umask umask)
+            TreeIndex index,
+            PathFilter filter,
+            Path target,
+            @Nullable UpdatePlan plan,
+            @Nullable Umask umask,
+            ModeLimits limits)
             throws IOException {
         this.index = index;
         this.written = plan == null ? filter : plan.untouched().written(filter);
         this.target = target;
         this.plan = plan;
         this.umask = umask;
+        this.limits = limits;
+        limits.applyToNewParents();
         String name = ".restore.%08x.tree.part".formatted(target.toString().hashCode());
         Path path = plan == null || index.isSingleFile() ? target.resolveSibling(name) : target.resolve(name);
         if (StagingFolder.open(path).isResumed()) Folders.deleteRecursively(path);
@@ -51,7 +59,10 @@ public final class AssembledTree implements Closeable {
             throws E, IOException, InterruptedException {
         Preflight.check(index, written, staging);
         ProgressCounter progress = new ProgressCounter(written.bytesOf(index), listener);
-        if (!index.isSingleFile()) Umask.createFolders(staging.content(), umask);
+        if (!index.isSingleFile()) {
+            Umask.createFolders(staging.content(), umask);
+            limits.apply(new TreeEntry.Folder(""), staging.content());
+        }
         for (TreeEntry entry : written.entriesOf(index)) {
             if (Thread.interrupted()) throw new InterruptedException("restoring " + target);
             Path staged = BodyRange.locate(index, staging.content(), entry);
@@ -65,6 +76,7 @@ public final class AssembledTree implements Closeable {
                     progress.add(file.sizeBytes());
                 }
             }
+            limits.apply(entry, staged);
         }
         DiskSync.sync(staging.content(), index, written);
     }
@@ -77,7 +89,7 @@ public final class AssembledTree implements Closeable {
                     FileIdentityTable.open(staging.metadata().identities())) {
                 plan.requireCurrent(identities);
             }
-            TreePlacement.update(index, plan, staging, umask);
+            TreePlacement.update(index, plan, staging, umask, limits);
             if (!index.isSingleFile()) DiskSync.sync(target, index, written);
         }
         PlainFiles.forceFolder(staging.parent());

@@ -67,6 +67,7 @@ public final class StagedTree implements PartData {
     // Set by complete() for finish().
     private volatile @Nullable UpdatePlan plan;
     private volatile @Nullable Umask umask;
+    private volatile ModeLimits limits = ModeLimits.NONE;
     private volatile DiskSync earlySync = DiskSync.NOT_STARTED;
 
     private final AtomicBoolean areRecordsSynced = new AtomicBoolean();
@@ -235,10 +236,12 @@ public final class StagedTree implements PartData {
             ChunkSet chunks,
             @Nullable UpdatePlan update,
             @Nullable Umask mask,
+            ModeLimits modeLimits,
             HashProgress progress)
             throws IOException, InterruptedException {
         plan = update;
         umask = mask;
+        limits = modeLimits;
         startSync();
         if (!BlockHashRepair.repair(blockHashes, manifest, chunks, this::read, progress)) throw changed();
         try {
@@ -248,6 +251,8 @@ public final class StagedTree implements PartData {
             throw BlockHashRepair.rehash(blockHashes, manifest, chunks, this::read, progress) ? e : changed();
         }
         if (mask != null && !index.isSingleFile()) mask.applyToFolder(staging.content());
+        limits.applyToNewParents();
+        if (!index.isSingleFile()) limits.apply(new TreeEntry.Folder(""), staging.content());
         try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
             ParallelMap.run(
                     reused.excludedFrom(written.entriesOf(index)),
@@ -267,8 +272,9 @@ public final class StagedTree implements PartData {
         if (entry instanceof TreeEntry.Link link) {
             Files.deleteIfExists(staged); // from a run that ended just before the rename
             SymbolicLinks.create(staged, link.target());
-        } else if (mask != null) {
-            mask.applyToFolder(staged);
+        } else {
+            if (mask != null) mask.applyToFolder(staged);
+            limits.apply(entry, staged);
         }
         return Optional.empty();
     }
@@ -280,6 +286,7 @@ public final class StagedTree implements PartData {
             mask.applyToFile(staged, file.isExecutable());
             status = FileStatus.of(staged, LinkOption.NOFOLLOW_LINKS);
         }
+        if (limits.apply(file, staged)) status = FileStatus.of(staged, LinkOption.NOFOLLOW_LINKS);
         if (status.identity().sizeBytes() != file.sizeBytes()) throw changed();
         return status.identity();
     }
@@ -310,7 +317,7 @@ public final class StagedTree implements PartData {
         try (FileIdentityTable identities = FileIdentityTable.open(metadata().identities())) {
             update.requireCurrent(identities);
         }
-        TreePlacement.update(index, update, staging, umask);
+        TreePlacement.update(index, update, staging, umask, limits);
         DiskSync.sync(target, index, written);
         Folders.deleteRecursively(staging.content());
     }

@@ -48,13 +48,14 @@ final class TreePlacement {
     }
 
     /** Updates an existing target path by path. Each file is replaced by one rename. */
-    static void update(TreeIndex index, UpdatePlan plan, StagingFolder staging, @Nullable Umask umask)
+    static void update(
+            TreeIndex index, UpdatePlan plan, StagingFolder staging, @Nullable Umask umask, ModeLimits limits)
             throws IOException {
         removeDropped(plan);
         Path scratch = staging.scratch();
         plan.forEach((pair, step, path) -> {
             if (step == Step.WRITE)
-                write(pair.any(), BodyRange.locate(index, staging.content(), pair.any()), path, scratch, umask);
+                write(pair.any(), BodyRange.locate(index, staging.content(), pair.any()), path, scratch, umask, limits);
         });
     }
 
@@ -72,13 +73,15 @@ final class TreePlacement {
         }
     }
 
-    private static void write(TreeEntry entry, Path staged, Path path, Path scratch, @Nullable Umask umask)
+    private static void write(
+            TreeEntry entry, Path staged, Path path, Path scratch, @Nullable Umask umask, ModeLimits limits)
             throws IOException {
         if (entry instanceof TreeEntry.Folder) {
             if (isFolder(path)) return;
             Files.deleteIfExists(path);
             Files.createDirectory(path);
             if (umask != null) umask.applyToFolder(path);
+            limits.apply(entry, path);
             return;
         }
         if (isFolder(path)) {
@@ -86,7 +89,8 @@ final class TreePlacement {
             Files.delete(path); // fails unless it is empty
         }
         if (entry instanceof TreeEntry.File file)
-            Permissions.replaceKeeping(secondName(staged, scratch), path, file.isExecutable());
+            Permissions.replaceKeeping(
+                    secondName(staged, scratch), path, file.isExecutable(), limits.ofReplacing(file));
         else Placement.replacing(staged, path);
     }
 

@@ -13,6 +13,8 @@ import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.FileIdentity;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
@@ -36,7 +38,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that bring an existing target to a version. Making the plan changes nothing, and follows no link. It takes 17 bytes
+ * The steps that bring an existing target to a version. Making the plan changes nothing, and follows no link. It takes 19 bytes
  * a path, since the paths themselves are read from the indexes again.
  *
  * <p>A plan depends only on the two versions and on what is on disk, so after a crash a new plan completes the update.
@@ -70,6 +72,10 @@ public final class UpdatePlan {
     // By the position of the pair.
     private final List<Step> steps = new ArrayList<>();
     private final long[] stamps;
+
+    /** The type and permission bits that were found; 0 for a missing path. */
+    private final char[] modes;
+
     private final BitSet replaced = new BitSet();
     private final BitSet conflicting = new BitSet();
 
@@ -91,6 +97,7 @@ public final class UpdatePlan {
         this.rules = rules;
         this.stamps = new long
                 [index.entryCount() + (former == null ? 0 : former.index().entryCount())];
+        this.modes = new char[stamps.length];
         this.kept = new KeptFiles(index, target, former);
     }
 
@@ -128,6 +135,8 @@ public final class UpdatePlan {
                 step = pair.next() == null ? Step.REMOVE : Step.WRITE;
             }
             stamps[steps.size()] = stampOf(found);
+            if (found.isFile() || found.isFolder())
+                modes[steps.size()] = (char) found.status().mode();
             if (step == Step.LEAVE && pair.isOnlyFolder())
                 deletedFolders.put(pair.any().path(), steps.size());
             if (step == Step.WRITE) restoreFoldersAbove(pair.any().path(), deletedFolders);
@@ -240,6 +249,46 @@ public final class UpdatePlan {
             if ((isDestroyed || (pair.former() instanceof TreeEntry.File && !isKept)) && !Bytecode.isCache(pair.any()))
                 visitor.visit(pair, comparer.peek(pair), isDestroyed);
         }
+    }
+
+    /** The modes that the plan has found at the target. Those of the files and folders that the user has deleted come from an earlier record. */
+    public Modes modesBefore(Modes earlier) throws IOException {
+        return collectModes(earlier, /* isApplied= */ false);
+    }
+
+    /** The same for the next version, once the plan has been applied. */
+    public Modes modesAfter(Modes earlier) throws IOException {
+        return collectModes(earlier, /* isApplied= */ true);
+    }
+
+    private Modes collectModes(Modes earlier, boolean isApplied) throws IOException {
+        Modes.Builder found = new Modes.Builder();
+        if (!index.isSingleFile()) found.add(index.rootPath(), FileStatus.of(target));
+        int position = 0;
+        for (EntryPair pair : pairs()) {
+            Step step = steps.get(position);
+            int mode = modes[position++];
+            TreeEntry entry = isApplied ? pair.next() : pair.former();
+            if (isApplied && entry == null) continue;
+            if (isApplied && step == Step.WRITE)
+                mode = FileStatus.find(locate(pair)).map(FileStatus::mode).orElse(0);
+            String path = index.outerPath(pair.any().path());
+            FileStatus.Kind kind = FileStatus.kindOf(mode);
+            if (kind == FileStatus.Kind.FILE) found.addFile(path, mode);
+            else if (entry instanceof TreeEntry.File)
+                found.addFile(path, earlier.files().of(path));
+            if (kind == FileStatus.Kind.FOLDER) found.addFolder(path, mode);
+            else if (entry instanceof TreeEntry.Folder)
+                found.addFolder(path, earlier.folders().of(path));
+        }
+        return found.build(/* isTypical= */ isWhole());
+    }
+
+    /** Whether the plan covers every path of both versions. */
+    public boolean isWhole() {
+        return filter.selectsAll()
+                && index.rootPath().isEmpty()
+                && (former == null || former.selection().selectsAll());
     }
 
     /** The files to replace or remove that a program is writing now. It would lose its writes, or damage the new file. */

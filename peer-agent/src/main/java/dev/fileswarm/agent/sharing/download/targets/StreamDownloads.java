@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.ByteSpan;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
 import dev.fileswarm.agent.content.tree.TarOutput;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.staging.ModeLimits;
 import dev.fileswarm.agent.service.download.FetchHandle;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -83,9 +84,10 @@ public final class StreamDownloads {
                 privateStreams.add(request.tree().artifact(), download.filter().filesOf(index));
             FileProgress files = new FileProgress(index, download.filter());
             List<ByteSpan> spans = download.filter().spansOf(index);
+            ModeLimits limits = history.limitsOf(request, index, null, /* isWorkingCopy= */ false);
             TarOutput tar = lease.index().isSingleFile()
                     ? null
-                    : new TarOutput(index, download.filter(), request.fileName(), out);
+                    : new TarOutput(index, download.filter(), request.fileName(), limits::of, out);
             AgentListener counting = files.addTo(listener, () -> tar == null ? 0 : tar.writtenFiles());
             FetchReport report = new StreamCopy(request, spans, tar == null ? out : tar).run(readers, counting);
             if (tar != null) tar.finish();

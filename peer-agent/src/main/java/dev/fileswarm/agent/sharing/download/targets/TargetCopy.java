@@ -136,6 +136,11 @@ final class TargetCopy implements Closeable {
         listener.on(new AgentEvent.Warning("--force replaces " + files + "; that program may damage them"));
     }
 
+    /** Whether the target was a working copy of the artifact before this download. */
+    boolean hasBase() {
+        return checkout != null;
+    }
+
     /** Whether the base is what was asked for. */
     boolean isCurrent() {
         return checkout != null && checkout.has(part);

@@ -143,7 +143,7 @@ final class TreeTarget implements JobTarget {
             else if (update.isPartWorthRenewing()) result = renew(arrival, update, job, listener);
             else result = adopt(update.download(), arrival, update, job, listener);
             if (!result.isFinished()) return result;
-            recorder.received(download.tree(), isWhole, arrival.indexFile());
+            recorder.received(download.tree(), isWhole, arrival.indexFile(), update::readModes);
             update.reportEdits(listener);
             return result;
         } catch (InvalidIndexException e) {
@@ -214,7 +214,7 @@ final class TreeTarget implements JobTarget {
                                 update.index(),
                                 update.download().filter(),
                                 update.plan(),
-                                hashing(job, listener).as(StepProgress.COPYING));
+                                job.cancellable(listener));
                 KeyedLock.Held _ = update.targetCopy().lock()) {
             update.targetCopy().beginUpdate(update.plan(), arrival.indexFile(), recorder, listener);
             tree.place();
@@ -377,6 +377,7 @@ final class TreeTarget implements JobTarget {
                 verified,
                 update.plan(),
                 request.destination().umask(),
+                targets.restorer().limitsOf(request, update.index(), request.target(), update.targetCopy().hasBase()),
                 hashing(job, listener).as(StepProgress.CHECKING));
         long bytes = part.receivedBytes();
         listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));

@@ -3,6 +3,9 @@ package dev.fileswarm.agent.sharing.download.targets;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.Volume;
+import dev.fileswarm.agent.content.tree.BodyRange;
+import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
@@ -188,6 +191,20 @@ final class TreeUpdate implements AutoCloseable {
     /** Selects the files that the target will have as the tree has them. */
     PathFilter needed() {
         return untouched().needed(download.filter());
+    }
+
+    /** The modes at the target, once the download has finished. See {@link UpdatePlan#modesAfter}. */
+    Modes readModes(Modes earlier) throws IOException {
+        if (plan != null) return plan.modesAfter(earlier);
+        Modes.Builder found = new Modes.Builder();
+        if (!index.isSingleFile()) found.add(index.rootPath(), FileStatus.of(request.target()));
+        for (TreeEntry entry : download.filter().entriesOf(index)) {
+            FileStatus.find(BodyRange.locate(index, request.target(), entry))
+                    .ifPresent(status -> found.add(index.outerPath(entry.path()), status));
+            // A new target has got one umask throughout.
+            if (!isUpToDate && entry instanceof TreeEntry.File) break;
+        }
+        return found.build(/* isTypical= */ true);
     }
 
     /** Names the user's edits, once the download has finished. */

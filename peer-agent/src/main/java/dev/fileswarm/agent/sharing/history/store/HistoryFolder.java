@@ -81,13 +81,13 @@ record HistoryFolder(Path path) {
     }
 
     /** Makes the folder's new files durable, and then the records that name them. */
-    void append(HistoryLog added) throws IOException {
+    void append(HistoryLog added, HistoryLog former) throws IOException {
         if (!Files.exists(logFile())) {
             Files.createFile(logFile(), Permissions.attribute(0600));
             PlainFiles.forceFolder(Objects.requireNonNull(path.getParent()));
         }
-        PlainFiles.forceFolder(path);
-        added.appendTo(logFile());
+        if (added.namesFiles()) PlainFiles.forceFolder(path);
+        added.appendTo(logFile(), former);
     }
 
     /** Deletes the index that a new step has made needless. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import java.io.BufferedReader;
@@ -13,9 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -30,8 +34,11 @@ import org.slf4j.LoggerFactory;
  * The records of one artifact, oldest first. Each is a line with a checksum, so damage costs only the lines that it touches. Immutable.
  *
  * @param artifact {@code OWNER/NAME}; empty if there is no record
+ * @param modes by version; release 0.8.0 has recorded none
  */
-public record HistoryLog(String artifact, List<VersionStep> steps, List<KeptFile> files) {
+public record HistoryLog(String artifact, List<VersionStep> steps, List<KeptFile> files, Map<Long, Modes> modes) {
+    static final HistoryLog EMPTY = new HistoryLog("", List.of(), List.of(), Map.of());
+
     private static final Logger log = LoggerFactory.getLogger(HistoryLog.class);
     private static final int CHECKSUM_CHARS = 8;
 
@@ -39,13 +46,30 @@ public record HistoryLog(String artifact, List<VersionStep> steps, List<KeptFile
     private record Line(
             String artifact,
             @Nullable VersionStep step,
-            @Nullable KeptFile file) {}
+            @Nullable KeptFile file,
+            @Nullable ModesLine modes) {}
+
+    /**
+     * The modes of a version, which replace those of an earlier line.
+     *
+     * @param like in place of {@code own}, the version whose modes are the same
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record ModesLine(
+            long version, @Nullable Modes own, @Nullable Long like) {
+        void addTo(Map<Long, Modes> modes) {
+            Modes found = like == null ? own : modes.get(like);
+            if (found == null) modes.remove(version);
+            else modes.put(version, found);
+        }
+    }
 
     static HistoryLog read(Path file) throws IOException {
-        if (!Files.exists(file)) return new HistoryLog("", List.of(), List.of());
+        if (!Files.exists(file)) return EMPTY;
         String artifact = "";
         List<VersionStep> steps = new ArrayList<>();
         List<KeptFile> files = new ArrayList<>();
+        Map<Long, Modes> modes = new HashMap<>();
         try (BufferedReader in =
                 new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String text = in.readLine(); text != null; text = in.readLine()) {
@@ -54,9 +78,10 @@ public record HistoryLog(String artifact, List<VersionStep> steps, List<KeptFile
                 artifact = line.artifact();
                 if (line.step() != null) steps.add(line.step());
                 if (line.file() != null) files.add(line.file());
+                if (line.modes() != null) line.modes().addTo(modes);
             }
         }
-        return new HistoryLog(artifact, List.copyOf(steps), List.copyOf(files));
+        return new HistoryLog(artifact, List.copyOf(steps), List.copyOf(files), Map.copyOf(modes));
     }
 
     private static @Nullable Line parse(String text, Path file) {
@@ -66,19 +91,33 @@ public record HistoryLog(String artifact, List<VersionStep> steps, List<KeptFile
         return null;
     }
 
-    /** Appends these records durably. They start on a new line, since a crash may have torn the last one. */
-    void appendTo(Path file) throws IOException {
+    /** Appends these records, durably if they name files. They start on a new line, since a crash may have torn the last one. */
+    void appendTo(Path file, HistoryLog former) throws IOException {
         try (SteadyFile out = SteadyFile.openOrCreate(file, Permissions.attribute(0600))) {
             long end = Files.size(file);
-            out.write(StandardCharsets.UTF_8.encode("\n" + text()), end);
-            out.force(/* metadataToo= */ false);
+            out.write(StandardCharsets.UTF_8.encode("\n" + textAfter(former)), end);
+            if (namesFiles()) out.force(/* metadataToo= */ false);
         }
     }
 
-    String text() {
-        return Stream.concat(
-                        steps.stream().map(step -> new Line(artifact, step, null)),
-                        files.stream().map(file -> new Line(artifact, null, file)))
+    boolean namesFiles() {
+        return !steps.isEmpty() || !files.isEmpty();
+    }
+
+    /** The lines that follow those of another log. */
+    String textAfter(HistoryLog former) {
+        List<Line> lines = new ArrayList<>();
+        steps.forEach(step -> lines.add(new Line(artifact, step, null, null)));
+        files.forEach(file -> lines.add(new Line(artifact, null, file, null)));
+        Map.Entry<Long, Modes> previous = former.modesOfNewest().orElse(null);
+        for (Map.Entry<Long, Modes> next : new TreeMap<>(modes).entrySet()) {
+            ModesLine line = previous != null && previous.getValue().equals(next.getValue())
+                    ? new ModesLine(next.getKey(), null, previous.getKey())
+                    : new ModesLine(next.getKey(), next.getValue(), null);
+            lines.add(new Line(artifact, null, null, line));
+            previous = next;
+        }
+        return lines.stream()
                 .map(StoredJson::text)
                 .map(json -> checksum(json) + " " + json + "\n")
                 .collect(Collectors.joining());
@@ -90,11 +129,23 @@ public record HistoryLog(String artifact, List<VersionStep> steps, List<KeptFile
         return HexFormat.of().toHexDigits((int) crc.getValue());
     }
 
+    /** The modes of the newest version that has any. */
+    public @Nullable Modes lastModes() {
+        return modesOfNewest().map(Map.Entry::getValue).orElse(null);
+    }
+
+    private Optional<Map.Entry<Long, Modes>> modesOfNewest() {
+        return modes.entrySet().stream().max(Map.Entry.comparingByKey());
+    }
+
     HistoryLog plus(HistoryLog later) {
+        Map<Long, Modes> allModes = new HashMap<>(modes);
+        allModes.putAll(later.modes);
         return new HistoryLog(
                 later.artifact,
                 Stream.concat(steps.stream(), later.steps.stream()).toList(),
-                Stream.concat(files.stream(), later.files.stream()).toList());
+                Stream.concat(files.stream(), later.files.stream()).toList(),
+                Map.copyOf(allModes));
     }
 
     /** Keeps the records at some positions. A step that goes is merged into the next, so that earlier versions stay within reach. */
@@ -111,13 +162,20 @@ public record HistoryLog(String artifact, List<VersionStep> steps, List<KeptFile
             if (!kept.isEmpty()) kept.add(step);
             else if (step.isListed()) kept.add(step.first());
         }
-        return new HistoryLog(
-                artifact,
-                List.copyOf(kept),
-                IntStream.range(0, files.size())
-                        .filter(keepsFile)
-                        .mapToObj(files::get)
-                        .toList());
+        List<KeptFile> keptFiles = IntStream.range(0, files.size())
+                .filter(keepsFile)
+                .mapToObj(files::get)
+                .toList();
+        Map<Long, Modes> keptModes = new HashMap<>(modes);
+        keptModes
+                .keySet()
+                .retainAll(Stream.concat(
+                                kept.stream()
+                                        .filter(VersionStep::isListed)
+                                        .map(step -> step.version().number()),
+                                keptFiles.stream().map(KeptFile::version))
+                        .collect(Collectors.toSet()));
+        return new HistoryLog(artifact, List.copyOf(kept), keptFiles, Map.copyOf(keptModes));
     }
 
     /** Whether the version at a position has its index stored, since no later step leads to it. */

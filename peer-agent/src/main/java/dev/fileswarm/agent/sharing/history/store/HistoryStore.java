@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.tree.FileStatus;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -131,10 +132,19 @@ public final class HistoryStore {
         PrivateFiles.createFolder(folder.path());
         VersionStep step = folder.addStep(former, signed, holding, index, clock.millis());
         append(
-                new HistoryLog(artifact, List.of(step), List.of()),
+                new HistoryLog(artifact, List.of(step), List.of(), Map.of()),
                 former.steps().isEmpty() ? 0 : Retention.costOf(step));
         addedPaths += step.undo().size();
         if (step.previous() != null) folder.releaseIndex(records(artifact), step.previous());
+    }
+
+    /** Sets the modes of a recorded version. They become durable with the next record; a version that loses them is restored as private. */
+    public synchronized void recordModes(String artifact, long number, Modes modes) throws IOException {
+        HistoryLog former = records(artifact);
+        if (former.steps().isEmpty() || modes.equals(former.modes().get(number))) return;
+        Modes last = former.lastModes();
+        Map<Long, Modes> added = Map.of(number, last != null && last.equals(modes) ? last : modes);
+        append(new HistoryLog(former.artifact(), List.of(), List.of(), added), 0);
     }
 
     /** Takes over durable files that are named by their content ids. The caller has {@linkplain #makeRoom made room}. */
@@ -147,20 +157,29 @@ public final class HistoryStore {
             if (!Files.exists(target)) addedBytes += Retention.costOf(Files.size(file)) - Retention.costOf(0);
             Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
         }
-        append(new HistoryLog(artifact, List.of(), files), addedBytes);
+        append(new HistoryLog(artifact, List.of(), files, Map.of()), addedBytes);
         addedPaths += files.size();
     }
 
-    synchronized KeptFile describe(TreeEntry.File file, KeptFile.Reason reason, long version, boolean isPrivate)
+    synchronized KeptFile describe(
+            TreeEntry.File file, KeptFile.Reason reason, long version, boolean isPrivate, @Nullable Modes modes)
             throws IOException {
-        return new KeptFile(file.path(), EntryText.of(file), reason, version, isPrivate, time.millis(), clock.millis());
+        return new KeptFile(
+                file.path(),
+                EntryText.of(file),
+                reason,
+                version,
+                isPrivate,
+                time.millis(),
+                clock.millis(),
+                modes == null ? null : modes.files().of(file.path()));
     }
 
     private synchronized void append(HistoryLog added, long addedBytes) throws IOException {
         HistoryFolder folder = folderOf(added.artifact());
         HistoryLog former = load(folder);
         loaded.remove(folder); // after a failure, only the file knows what was written
-        folder.append(added);
+        folder.append(added, former);
         loaded.put(folder, former.plus(added));
         if (usage != null)
             usage = new HistoryUsage(
@@ -308,7 +327,7 @@ public final class HistoryStore {
 
     private synchronized void replace(HistoryFolder folder, HistoryLog records) throws IOException {
         if (records.equals(load(folder))) return;
-        PrivateFiles.write(folder.logFile(), records.text());
+        PrivateFiles.write(folder.logFile(), records.textAfter(HistoryLog.EMPTY));
         loaded.put(folder, records);
         usage = null;
     }

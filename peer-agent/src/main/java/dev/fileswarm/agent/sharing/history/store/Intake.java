@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.history.store;
 
 import dev.fileswarm.agent.content.tree.FileBytes;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.staging.DiskSync;
@@ -79,8 +80,12 @@ public final class Intake {
         return refused.build();
     }
 
-    /** Returns the files that history now has durably. A failure of the disk refuses them all. */
-    public List<KeptFile> commit(long version, boolean isPrivate)
+    /**
+     * Returns the files that history now has durably. A failure of the disk refuses them all.
+     *
+     * @param modes those that the files have had; null if they are unknown
+     */
+    public List<KeptFile> commit(long version, boolean isPrivate, @Nullable Modes modes)
             throws ClosedByInterruptException, InterruptedException {
         if (candidates.isEmpty()) return List.of();
         candidates.sort(Comparator.comparing(Candidate::reason)
@@ -104,7 +109,7 @@ public final class Intake {
                     leftBytes -= Retention.costOf(content.sizeBytes());
                     staged.put(content, file);
                 }
-                kept.add(store.describe(candidate.file(), candidate.reason(), version, isPrivate));
+                kept.add(store.describe(candidate.file(), candidate.reason(), version, isPrivate, modes));
             }
             DiskSync.sync(scratch.path(), staged.values());
             if (!kept.isEmpty()) store.add(artifact, List.copyOf(kept), staged.values());

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.sharing.tree.share;
 
 import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.sharing.tree.work.Checkout;
 import java.io.IOException;
@@ -13,5 +14,5 @@ public interface PushHistory {
     void keepSuperseded(LocalFolder folder, Checkout former, Stream<EntryPair> changes)
             throws IOException, InterruptedException;
 
-    void pushed(ArtifactVersion version, Path index);
+    void pushed(ArtifactVersion version, Path index, Modes modes);
 }

@@ -102,7 +102,7 @@ public final class TreePublisher {
                         push.serve(scan, published);
                     }
                     if (!request.has(Flag.MOVE))
-                        history.pushed(published.version(), push.metadata().index());
+                        history.pushed(published.version(), push.metadata().index(), scan.modes());
                     listener.on(new AgentEvent.Published(published.version().reference()));
                     push.flush(published);
                     push.cache(scan);

@@ -94,7 +94,12 @@ class LinkPlanTest {
                 () -> {})) {
             staged.verified(new ChunkIndex(0), Files.readAllBytes(metadata.blockHashes()));
             staged.complete(
-                    manifest, ChunkSet.all(manifest.content().layout().chunkCount()), null, null, HashProgress.NONE);
+                    manifest,
+                    ChunkSet.all(manifest.content().layout().chunkCount()),
+                    null,
+                    null,
+                    ModeLimits.NONE,
+                    HashProgress.NONE);
             staged.finish(target, /* replace= */ false);
         }
     }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.DiskReserve;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.ExcerptWriter;
+import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeId;
@@ -69,7 +70,7 @@ class HistoryStoreTest {
                         path,
                         file -> Files.exists(Files.writeString(file, text)));
         });
-        intake.commit(number, false);
+        intake.commit(number, false, null);
         files = new TreeMap<>(next);
         Path index = folder.resolve("index" + ++number);
         try (ExcerptWriter out = new ExcerptWriter(index, false)) {
@@ -198,6 +199,24 @@ class HistoryStoreTest {
     }
 
     @Test
+    void equal_modes_are_stored_once_and_outlive_their_first_version() throws Exception {
+        Modes.Builder builder = new Modes.Builder();
+        builder.addFile("private-key", 0600);
+        Modes modes = builder.build(false);
+        for (int version = 1; version <= 3; version++) {
+            push(Map.of("a", "text " + version));
+            store.recordModes(DOCS, version, modes);
+        }
+        Path log = store.fileOf(DOCS, entry("a", "").content()).resolveSibling("log");
+        assertThat(Files.readString(log)).containsOnlyOnce("private-key");
+
+        store.erase(DOCS, 1);
+        assertThat(HistoryLog.read(log).modes()).isEqualTo(Map.of(2L, modes, 3L, modes));
+        Files.writeString(log, Files.readString(log).replace("private-key", "damaged"));
+        assertThat(HistoryLog.read(log).modes()).isEmpty();
+    }
+
+    @Test
     void private_files_are_no_source_for_a_public_version_that_only_names_them() throws Exception {
         push(Map.of("a", "a"));
         ArtifactVersion version = store.records(DOCS).versions().getFirst();
@@ -209,7 +228,7 @@ class HistoryStoreTest {
         Intake intake = new Intake(store, DOCS);
         intake.add(
                 entry("pay", "a"), KeptFile.Reason.DELETED, null, file -> Files.exists(Files.writeString(file, "a")));
-        intake.commit(0, true);
+        intake.commit(0, true, null);
         assertThat(store.records(DOCS).isSourceFor(request)).isFalse();
     }
 
