@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param force whether the result replaces what has that name
  * @param umask that of the command; null to leave permissions to the agent's own
  * @param conflictLabel the user's name in the files that a tree's update sets aside; null if a conflict fails
+ * @param delete true to remove a folder's files that the version lacks; null otherwise, as in the requests of earlier releases
  */
 @NullMarked
 public record FetchTarget(
@@ -26,7 +27,13 @@ public record FetchTarget(
         String name,
         boolean force,
         @Nullable Umask umask,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String conflictLabel,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean delete) {
+    public FetchTarget(
+            String folder, String name, boolean force, @Nullable Umask umask, @Nullable String conflictLabel) {
+        this(folder, name, force, umask, conflictLabel, null);
+    }
+
     public FetchTarget(Path folder, String name, boolean force) {
         this(folder.toString(), name, force, null, null);
     }
@@ -41,15 +48,23 @@ public record FetchTarget(
     }
 
     FetchTarget withUmask(Umask mask) {
-        return new FetchTarget(folder, name, force, mask, conflictLabel);
+        return new FetchTarget(folder, name, force, mask, conflictLabel, delete);
     }
 
     public FetchTarget forced() {
-        return new FetchTarget(folder, name, true, umask, null);
+        return new FetchTarget(folder, name, true, umask, null, delete);
+    }
+
+    public FetchTarget deleting() {
+        return new FetchTarget(folder, name, force, umask, conflictLabel, true);
+    }
+
+    public boolean deletesExtras() {
+        return Boolean.TRUE.equals(delete);
     }
 
     /** The same for an update that keeps the conflicting files of this user under other names. */
     public FetchTarget keepingBoth(String user) {
-        return new FetchTarget(folder, name, false, umask, new PeerName(user).value());
+        return new FetchTarget(folder, name, false, umask, new PeerName(user).value(), delete);
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.service.history;
 
 import dev.fileswarm.agent.content.tree.PathList;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,4 +19,17 @@ public record Superseded(
         PathList removed,
         Map<String, String> discarded,
         PathList notKept,
-        PathList setAside) {}
+        PathList setAside) {
+    /** What this step and a later one have done together. */
+    public Superseded plus(Superseded later) {
+        Map<String, String> edits = new TreeMap<>(discarded);
+        edits.putAll(later.discarded);
+        return new Superseded(
+                former == null ? later.former : former,
+                replaced.plus(later.replaced),
+                removed.plus(later.removed),
+                edits,
+                notKept.plus(later.notKept),
+                setAside.plus(later.setAside));
+    }
+}

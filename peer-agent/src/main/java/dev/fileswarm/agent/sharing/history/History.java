@@ -147,7 +147,9 @@ public final class History implements HistoryService {
     @Override
     public FetchReport restore(FetchRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        return run(request, (excerpt, modes) -> restorer.write(excerpt, modes, request, listener));
+        return run(
+                request,
+                (excerpt, modes) -> restorer.write(excerpt, modes, request, /* isFromHistory= */ true, listener));
     }
 
     @Override
@@ -200,11 +202,12 @@ public final class History implements HistoryService {
             try (Excerpt excerpt = Excerpt.of(held, files, "", folder.isPrivate())) {
                 return restorer.write(
                         excerpt,
- FormerModes.ofDeleted(held.timeline().records(), missing),
+                        FormerModes.ofDeleted(held.timeline().records(), missing),
                         FetchRequest.whole(
                                 excerpt.index().body(),
                                 Objects.requireNonNull(path.getParent()),
                                 path.getFileName().toString()),
+                        /* isFromHistory= */ true,
                         listener);
             }
         }

@@ -86,7 +86,10 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
                 intake.add(file, reasonFor(pair), null, target -> published.preserve(file, target));
         });
         long version = recordBase(folder.artifact(), former);
-        intake.commit(version, former.hasPrivateFiles(), store.records(folder.artifact()).modes().get(version));
+        intake.commit(
+                version,
+                former.hasPrivateFiles(),
+                store.records(folder.artifact()).modes().get(version));
     }
 
     /** Keeps the files that an update destroys, or names them, and sets conflicts aside. Returns null if it only adds files. */
@@ -106,15 +109,19 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
                     .forEach(file -> discarded.put(file.path(), file.content()));
         }
         PathList notKept = intake.refused();
-        if (notKept.count() > 0)
-            listener.on(new AgentEvent.Warning("too large for history or its disk, so the former data is not kept: "
-                    + notKept.names(PathList.MAX_NOTED)));
+        warnOf(notKept, listener);
         PathList setAside = update.plan().setConflictsAside(Objects.toString(update.conflictLabel(), ""));
         TreeChanges changes = update.plan().changes();
         if (changes.changed().count() + changes.removed().count() + setAside.count() == 0) return null;
         String root = update.index().rootPath();
         String former = version == 0 ? null : update.artifact() + ":v" + version + (root.isEmpty() ? "" : "/" + root);
         return new Superseded(former, changes.changed(), changes.removed(), discarded, notKept, setAside);
+    }
+
+    static void warnOf(PathList notKept, AgentListener listener) {
+        if (notKept.count() > 0)
+            listener.on(new AgentEvent.Warning("too large for history or its disk, so the former data is not kept: "
+                    + notKept.names(PathList.MAX_NOTED)));
     }
 
     /** Returns the modes of what an update replaces. The user may have restricted them since they were recorded for its base. */
@@ -190,7 +197,7 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
 
     /** Reads the modes at the target of a finished download. */
     public interface ModeReader {
-        /** @param earlier has the modes of the files that the user has deleted there */
+        /** Takes the modes of the files that the user has deleted there from an earlier record. */
         Modes read(Modes earlier) throws IOException;
     }
 
@@ -204,15 +211,20 @@ public record HistoryRecorder(HistoryStore store, SharedTrees trees, Artifacts a
             Modes earlier = before.steps().isEmpty() ? Modes.ANY : before.lastModes();
             // A part says nothing about the other files, which this machine may have from other versions.
             if (isWhole)
-                recordModes(tree.artifact(), tree.version(), reader.read(Objects.requireNonNullElse(earlier, Modes.OWNER_ONLY)));
-            else if (earlier != null) recordModes(tree.artifact(), tree.version(), reader.read(earlier).and(earlier));
+                recordModes(
+                        tree.artifact(),
+                        tree.version(),
+                        reader.read(Objects.requireNonNullElse(earlier, Modes.OWNER_ONLY)));
+            else if (earlier != null)
+                recordModes(
+                        tree.artifact(), tree.version(), reader.read(earlier).and(earlier));
         } catch (IOException e) {
             log.info("history cannot read the modes of {}: {}", tree.reference(), e.toString());
         }
     }
 
     /** A crash or an earlier release may have left the base unrecorded. Returns its number, or 0 if history cannot list it. */
-    private long recordBase(String artifact, Checkout base) {
+    long recordBase(String artifact, Checkout base) {
         return base.version()
                 .filter(version -> record(artifact, version, base.isWhole(), base.indexFile()))
                 .map(KnownVersion::number)

@@ -99,7 +99,8 @@ public final class Restorer {
     public ModeLimits limitsOf(FetchRequest.Tree request, TreeIndex view, @Nullable Path target, boolean isWorkingCopy)
             throws IOException {
         if (request.subscribedVersion().isPresent()) return ModeLimits.NONE;
-        return FormerModes.ofDownload(recorder.store().records(request.tree().artifact()), request.tree(), isWorkingCopy)
+        return FormerModes.ofDownload(
+                        recorder.store().records(request.tree().artifact()), request.tree(), isWorkingCopy)
                 .limits(view, target);
     }
 
@@ -112,7 +113,8 @@ public final class Restorer {
             AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         try (HeldFiles held = open(request.tree().artifact())) {
-            FormerModes modes = FormerModes.ofVersion(held.timeline().records(), request.tree().version());
+            FormerModes modes = FormerModes.ofVersion(
+                    held.timeline().records(), request.tree().version());
             return assemble(Excerpt.of(held, request.tree(), view, filter), modes, request, plan, listener);
         }
     }
@@ -121,8 +123,9 @@ public final class Restorer {
             Excerpt excerpt, FormerModes modes, FetchRequest request, @Nullable UpdatePlan plan, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         if (!modes.isKnown() && (plan == null || plan.changes().added().count() > 0))
-            listener.on(new AgentEvent.Note(
-                    "history has no record of the permissions, so only you can read the new files; change that with chmod"));
+            listener.on(
+                    new AgentEvent.Note(
+                            "history has no record of the permissions, so only you can read the new files; change that with chmod"));
         return excerpt.assemble(
                 request.target(),
                 plan,
@@ -149,7 +152,15 @@ public final class Restorer {
                 .map(folder -> Path.of(folder.path()))
                 .toList();
         if (copies.contains(target) || copies.stream().noneMatch(target::startsWith)) return Optional.empty();
-        return ifComplete(request, (excerpt, modes) -> write(excerpt, modes, request, listener));
+        return ifComplete(
+                request, (excerpt, modes) -> write(excerpt, modes, request, /* isFromHistory= */ false, listener));
+    }
+
+    /** Adds the target's other files to the report of a finished download, after removing them if the request says so. */
+    public TreeReport settleExtras(
+            FetchRequest.Tree request, TreeIndex view, PathFilter filter, TreeReport report, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return ExtraFiles.settle(recorder, request, view, filter, /* isFromHistory= */ false, report, listener);
     }
 
     /** Streams a version that no copy of this machine has any more. */
@@ -161,7 +172,9 @@ public final class Restorer {
                         copy -> copy.origin() != TreeCopy.Origin.DOWNLOADED
                                 || request.tree().choice() != null)
                 .hasAllOf(request.tree().id());
-        return isServed ? Optional.empty() : ifComplete(request, (excerpt, modes) -> stream(excerpt, modes, request, out));
+        return isServed
+                ? Optional.empty()
+                : ifComplete(request, (excerpt, modes) -> stream(excerpt, modes, request, out));
     }
 
     /** What to do with an open excerpt. */
@@ -175,7 +188,10 @@ public final class Restorer {
                 Excerpt excerpt = tryOpen(held, request.tree())) {
             return excerpt == null || excerpt.missing(null).findAny().isPresent()
                     ? Optional.empty()
-                    : Optional.of(action.run(excerpt, FormerModes.ofVersion(held.timeline().records(), request.tree().version())));
+                    : Optional.of(action.run(
+                            excerpt,
+                            FormerModes.ofVersion(
+                                    held.timeline().records(), request.tree().version())));
         }
     }
 
@@ -187,14 +203,17 @@ public final class Restorer {
         }
     }
 
-    FetchReport stream(Excerpt excerpt, FormerModes modes, FetchRequest request, OutputStream out) throws AgentException, IOException {
+    FetchReport stream(Excerpt excerpt, FormerModes modes, FetchRequest request, OutputStream out)
+            throws AgentException, IOException {
         begin(excerpt, request);
         excerpt.requireFiles(null);
         excerpt.stream(request.fileName(), modes.limits(excerpt.index(), null), out);
-        return report(excerpt, request, Path.of("-"), null);
+        return report(request, Path.of("-"), describe(excerpt, request));
     }
 
-    FetchReport write(Excerpt excerpt, FormerModes modes, FetchRequest request, AgentListener listener)
+    /** @param isFromHistory whether the user has asked for history, and so may have no tracker */
+    FetchReport write(
+            Excerpt excerpt, FormerModes modes, FetchRequest request, boolean isFromHistory, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         begin(excerpt, request);
         HashProgress progress = copying(request, listener);
@@ -202,8 +221,9 @@ public final class Restorer {
             UpdatePlan plan =
                     Files.exists(request.target(), LinkOption.NOFOLLOW_LINKS) ? plan(excerpt, request, progress) : null;
             excerpt.requireFiles(plan);
+            Superseded superseded;
             try (AssembledTree tree = assemble(excerpt, modes, request, plan, listener)) {
-                Superseded superseded = plan == null
+                superseded = plan == null
                         ? null
                         : recorder.prepare(
                                 new HistoryRecorder.Update(
@@ -215,8 +235,13 @@ public final class Restorer {
                                         request.destination().conflictLabel()),
                                 listener);
                 tree.place();
-                return report(excerpt, request, request.target(), superseded);
             }
+            TreeReport written = describe(excerpt, request).superseding(superseded);
+            if (request instanceof FetchRequest.Tree version
+                    && (plan != null || request.destination().deletesExtras()))
+                written = ExtraFiles.settle(
+                        recorder, version, excerpt.index(), excerpt.filter(), isFromHistory, written, listener);
+            return report(request, request.target(), written);
         } catch (StoreException e) {
             throw DiskProblems.of(e);
         } catch (FileSystemException e) {
@@ -266,17 +291,20 @@ public final class Restorer {
         return plan;
     }
 
-    private static FetchReport report(
-            Excerpt excerpt, FetchRequest request, Path target, @Nullable Superseded superseded) {
-        long sizeBytes = excerpt.filter().bytesOf(excerpt.index());
+    private static TreeReport describe(Excerpt excerpt, FetchRequest request) {
         String id =
                 request instanceof FetchRequest.Tree version ? version.tree().id() : request.content();
+        return new TreeReport(
+                        id,
+                        excerpt.reference(),
+                        excerpt.files().count(),
+                        excerpt.filter().bytesOf(excerpt.index()))
+                .serving(0);
+    }
+
+    private static FetchReport report(FetchRequest request, Path target, TreeReport tree) {
         return FetchReport.alreadyThere(request, 0, null)
-                .withSavings(sizeBytes, 0)
-                .ofTree(
-                        target,
-                        new TreeReport(id, excerpt.reference(), excerpt.files().count(), sizeBytes)
-                                .serving(0)
-                                .superseding(superseded));
+                .withSavings(tree.size(), 0)
+                .ofTree(target, tree);
     }
 }

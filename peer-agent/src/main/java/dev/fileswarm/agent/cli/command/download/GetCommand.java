@@ -208,6 +208,8 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         refuseIf(dryRun && (background || seed), "--dry-run", seed ? "--seed" : "--background");
         refuseIf(background && confirmAt != null, "--background", "--confirm-at");
         refuseIf(options.keepBoth && (options.force || isStdout), "--keep-both", isStdout ? "-o -" : "--force");
+        refuseIf(options.delete && (dryRun || isStdout), "--delete", isStdout ? "-o -" : "--dry-run");
+        refuseIf(options.delete && background, "--delete", "--background");
         if (!options.history) return;
         refuseIf(background || seed, "--history", seed ? "--seed" : "--background");
         refuseIf(dryRun || confirmAt != null, "--history", dryRun ? "--dry-run" : "--confirm-at");
@@ -369,6 +371,8 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
     }
 
     private GetResult saved(FetchRequest request, FetchReport report) {
+        if (request.destination().deletesExtras() && report.tree() != null)
+            ExtraNotes.requireDeleted(output(), report.tree(), request.target());
         Path here = surroundings().workingFolder();
         Path shown = request.target().startsWith(here) ? here.relativize(request.target()) : request.target();
         return new GetResult.Saved(shown.toString(), report, verbose || confirmAt != null);

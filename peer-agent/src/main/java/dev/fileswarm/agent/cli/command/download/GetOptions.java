@@ -45,6 +45,11 @@ final class GetOptions {
     @Option(names = "--keep-both", description = "In a conflict, keep your file under another name.")
     boolean keepBoth;
 
+    @Option(
+            names = "--delete",
+            description = "Also move a folder's files that the version lacks to history, except ignored ones.")
+    boolean delete;
+
     @Option(names = "--history", description = "Restore from this machine's history, without the tracker.")
     boolean history;
 
@@ -117,7 +122,8 @@ final class GetOptions {
         TreeRequest tree = TreeRequest.of(version, patterns.include(), patterns.exclude(), outsideLinks)
                 .chosenBy(source.version(), released)
                 .at(source.path());
-        return new FetchRequest.Tree(version.body(), tree, target(path), fetchOptions());
+        return new FetchRequest.Tree(
+                version.body(), tree, delete ? target(path).deleting() : target(path), fetchOptions());
     }
 
     private FetchTarget target(Path path) {

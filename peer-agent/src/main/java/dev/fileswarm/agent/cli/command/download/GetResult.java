@@ -32,6 +32,7 @@ interface GetResult {
             Superseded superseded = report.tree() == null ? null : report.tree().superseded();
             if (superseded != null && !output.isJson())
                 SupersededNotes.print(output, superseded, Path.of(report.file()));
+            if (report.tree() != null && !output.isJson()) ExtraNotes.print(output, report.tree(), shownPath);
             if (output.isForPerson() && !verbose) FetchLines.printSummary(output, shownPath, report);
             else printDetails(output);
         }

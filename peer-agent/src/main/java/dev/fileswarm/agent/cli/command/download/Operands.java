@@ -239,6 +239,9 @@ final class Operands {
             throw CommandFailure.usage(
                     "--keep-both applies to artifacts, but " + text + " is an offered file",
                     "choose another name with -o NAME");
+        if (options.delete)
+            throw CommandFailure.usage(
+                    "--delete applies to artifacts, but " + text + " is an offered file", "leave it out");
         if (options.released) {
             throw CommandFailure.usage(
                     "--released applies to artifacts, but " + text + " is an offered file",

@@ -14,6 +14,7 @@ public final class ExtraEntries implements FolderWalk.Visitor {
     private final Iterator<TreeEntry> entries;
     private final PathFilter filter;
     private final Depth depth;
+    private final String subfolder;
     private final Consumer<String> listener;
 
     /** The path last read from the index; the empty one sorts before all others. */
@@ -26,10 +27,12 @@ public final class ExtraEntries implements FolderWalk.Visitor {
         EVERYTHING
     }
 
-    private ExtraEntries(Iterable<TreeEntry> tree, PathFilter filter, Depth depth, Consumer<String> listener) {
+    private ExtraEntries(
+            Iterable<TreeEntry> tree, PathFilter filter, Depth depth, String subfolder, Consumer<String> listener) {
         this.entries = tree.iterator();
         this.filter = filter;
         this.depth = depth;
+        this.subfolder = subfolder;
         this.listener = listener;
     }
 
@@ -43,16 +46,40 @@ public final class ExtraEntries implements FolderWalk.Visitor {
             Consumer<String> listener)
             throws IOException, InterruptedException {
         Source source = Source.resolve(folder);
-        if (source.isFolder()) FolderWalk.walk(source, options, null, new ExtraEntries(tree, filter, depth, listener));
+        if (source.isFolder())
+            FolderWalk.walk(source, options, null, new ExtraEntries(tree, filter, depth, "", listener));
+    }
+
+    /** The same for every entry below a subfolder, to which the tree and all paths are relative. The ignore files above it apply too. */
+    public static void findBelow(
+            Iterable<TreeEntry> tree,
+            Path folder,
+            String subfolder,
+            PathFilter filter,
+            ScanOptions options,
+            Consumer<String> listener)
+            throws IOException, InterruptedException {
+        FolderWalk.walk(
+                Source.resolve(folder),
+                options,
+                null,
+                new ExtraEntries(tree, filter, Depth.EVERYTHING, subfolder, listener));
+    }
+
+    private boolean isInside(String path) {
+        return subfolder.isEmpty() || TreePaths.isBelow(path, subfolder);
     }
 
     @Override
     public boolean enters(String path) {
+        if (!isInside(path)) return TreePaths.isWithin(subfolder, path);
         return depth != Depth.FOLDER_ONLY || indexed.equals(path);
     }
 
     @Override
-    public void entry(String path, Path location, FileStatus status) {
+    public void entry(String walkedPath, Path location, FileStatus status) {
+        if (!isInside(walkedPath)) return;
+        String path = TreePaths.relative(walkedPath, subfolder);
         while (TreePaths.compare(indexed, path) < 0 && entries.hasNext()) {
             indexed = entries.next().path();
         }
@@ -61,7 +88,7 @@ public final class ExtraEntries implements FolderWalk.Visitor {
 
     @Override
     public void invalidName(String lossyPath, Path location) {
-        report(lossyPath, /* isFolder= */ false);
+        if (isInside(lossyPath)) report(TreePaths.relative(lossyPath, subfolder), /* isFolder= */ false);
     }
 
     @Override

@@ -219,7 +219,7 @@ final class TargetCopy implements Closeable {
     }
 
     /** Names the user's edits, by which the updated target differs from the version, and the deletions that it has undone. */
-    void report(UpdatePlan plan, PathFilter asked, AgentListener listener) throws AgentException, InterruptedException {
+    void report(UpdatePlan plan, AgentListener listener) {
         note(plan.keptEdits().changed(), "kept your changes to %s; --force discards them", listener);
         note(plan.keptEdits().removed(), "kept your deletion of %s; --force undoes it", listener);
         if (checkout == null) return;
@@ -230,6 +230,10 @@ final class TargetCopy implements Closeable {
                     "v" + tree.version() + " does not build on v" + checkout.protectedVersion()
                             + ", so you may have deleted some of the files that it adds: %s",
                     listener);
+    }
+
+    void reportAdditions(PathFilter asked, AgentListener listener) throws AgentException, InterruptedException {
+        if (checkout == null) return;
         PathList.Builder added = new PathList.Builder();
         try {
             ExtraEntries.find(

@@ -44,6 +44,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
@@ -145,6 +146,9 @@ final class TreeTarget implements JobTarget {
             if (!result.isFinished()) return result;
             recorder.received(download.tree(), isWhole, arrival.indexFile(), update::readModes);
             update.reportEdits(listener);
+            if (update.mayMixVersions() || request.destination().deletesExtras())
+                return settleExtras(result.report(), update, listener);
+            update.reportAdditions(listener);
             return result;
         } catch (InvalidIndexException e) {
             unfinished.giveUp(request, true);
@@ -159,6 +163,18 @@ final class TreeTarget implements JobTarget {
         } finally {
             base.ifPresent(LeasedCopy::close);
         }
+    }
+
+    private JobResult settleExtras(FetchReport report, TreeUpdate update, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        TreeReport tree = targets.restorer()
+                .settleExtras(
+                        request,
+                        update.index(),
+                        update.download().filter(),
+                        Objects.requireNonNull(report.tree()),
+                        listener);
+        return new JobResult(report.ofTree(request.target(), tree), true);
     }
 
     /** Serves an unchanged part for its new version. That takes the manifest and the edges, for which the user should not wait long. */
@@ -377,7 +393,12 @@ final class TreeTarget implements JobTarget {
                 verified,
                 update.plan(),
                 request.destination().umask(),
-                targets.restorer().limitsOf(request, update.index(), request.target(), update.targetCopy().hasBase()),
+                targets.restorer()
+                        .limitsOf(
+                                request,
+                                update.index(),
+                                request.target(),
+                                update.targetCopy().hasBase()),
                 hashing(job, listener).as(StepProgress.CHECKING));
         long bytes = part.receivedBytes();
         listener.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));

@@ -17,6 +17,7 @@ import dev.fileswarm.agent.content.tree.staging.Spare;
 import dev.fileswarm.agent.content.tree.staging.UntouchedFiles;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.download.FetchTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
@@ -207,9 +208,26 @@ final class TreeUpdate implements AutoCloseable {
         return found.build(/* isTypical= */ true);
     }
 
+    /**
+     * Whether the target may now mix this version with another. An update of a whole working copy removes the former version's files, but
+     * nothing says which files of any other folder were those. A subfolder may lie in a working copy that has yet another version.
+     */
+    boolean mayMixVersions() {
+        FetchTarget destination = request.destination();
+        return plan != null
+                && download.tree().hardLinks() == null
+                && (destination.force() || destination.conflictLabel() != null)
+                && (!targetCopy.hasBase() || !index.rootPath().isEmpty());
+    }
+
     /** Names the user's edits, once the download has finished. */
     void reportEdits(AgentListener listener) throws AgentException, InterruptedException {
-        if (plan != null) targetCopy.report(plan, download.filter(), listener);
+        if (plan != null) targetCopy.report(plan, listener);
+    }
+
+    /** The same for the files that the user has added to a working copy. */
+    void reportAdditions(AgentListener listener) throws AgentException, InterruptedException {
+        if (plan != null) targetCopy.reportAdditions(download.filter(), listener);
     }
 
     private KeptFiles kept() {

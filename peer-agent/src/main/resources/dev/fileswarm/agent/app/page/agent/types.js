@@ -40,7 +40,7 @@
  * @property {?string} waitingFor
  * @property {?string} problem
  * @property {?{size: number, seconds: number, bytes: number, transports: Transports,
- *   tree?: {reference: string, size: number, superseded?: Superseded}}} report
+ *   tree?: {reference: string, size: number, superseded?: Superseded, extra?: Extras}}} report
  */
 
 /**
@@ -79,6 +79,7 @@
 /**
  * @typedef {{count: number, paths: string[]}} PathList
  * @typedef {{former: ?string} & Record<'replaced' | 'removed' | 'notKept' | 'setAside', PathList>} Superseded
+ * @typedef {{files: PathList, unpublished: PathList, command: string}} Extras
  * @typedef {{versions: {version: Version, restorable: boolean}[], copies: WorkingCopy[]}} Held
  * @typedef {{artifact: string, path: string}} ArtifactFile
  * @typedef {{change: 'PRESENT' | 'ADDED' | 'CHANGED' | 'REMOVED' | 'DISCARDED' | 'KEPT', version: ?Version, skippedFrom: ?number,
