@@ -1,10 +1,30 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.base.text.NameGlob;
+import dev.fileswarm.agent.base.time.Pacer;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
-/** Patterns in gitignore syntax, of which the last matching one decides. A leading {@code ./} anchors a pattern too. Immutable. */
+/**
+ * Patterns in gitignore syntax, of which the last matching one decides. A leading {@code ./} anchors a pattern too. Thread-safe.
+ *
+ * <p>Patterns without wildcards are looked up, so a list of many chosen files costs no more than a short one. The others are tried in turn.
+ */
 public final class GlobList {
+    private static final int STEPS_PER_LOOKUP = 64;
+
     private final List<PathGlob> globs;
+
+    /** The positions of the patterns without wildcards, by their {@linkplain PathGlob#literal text} in composed form. */
+    private final Map<String, List<Integer>> literals = new HashMap<>();
+
+    /** The positions of the other patterns. */
+    private final List<Integer> wildcards = new ArrayList<>();
+
+    private final Pacer pacer;
 
     /** What the list says about a path. */
     public enum Match {
@@ -14,8 +34,18 @@ public final class GlobList {
         NEGATED
     }
 
-    private GlobList(List<PathGlob> globs) {
-        this.globs = globs;
+    GlobList(List<String> patterns, Pacer pacer) {
+        this.pacer = pacer;
+        this.globs = new ArrayList<>(patterns.size());
+        for (String pattern : patterns) {
+            pacer.advance((long) STEPS_PER_LOOKUP * pattern.length());
+            PathGlob glob = parse(pattern);
+            glob.literal()
+                    .map(text -> literals.computeIfAbsent(NameGlob.composed(text), _ -> new ArrayList<>(1)))
+                    .orElse(wildcards)
+                    .add(globs.size());
+            globs.add(glob);
+        }
     }
 
     /**
@@ -24,7 +54,7 @@ public final class GlobList {
      * @throws IllegalArgumentException naming the pattern and the reason, if one is malformed
      */
     public static GlobList of(List<String> patterns) {
-        return new GlobList(patterns.stream().map(GlobList::parse).toList());
+        return new GlobList(patterns, new Pacer());
     }
 
     /** Reads the text of an ignore file, which may have comments, blank lines and trailing spaces. Throws as {@link #of}. */
@@ -43,17 +73,41 @@ public final class GlobList {
 
     /** Matches a path, given as its names, without regard to the folders above it. */
     public Match match(List<String> names, boolean isFolder) {
-        for (int at = globs.size() - 1; at >= 0; at--) {
-            PathGlob glob = globs.get(at);
-            if (!glob.matches(names, isFolder, /* isExact= */ false)) continue;
-            // Of two spellings of one pattern, the exact one decides.
-            PathGlob deciding = globs.reversed().stream()
-                    .filter(other -> other.isSpellingOf(glob) && other.matches(names, isFolder, /* isExact= */ true))
-                    .findFirst()
-                    .orElse(glob);
-            return deciding.isNegated() ? Match.NEGATED : Match.MATCHED;
+        if (globs.isEmpty()) return Match.NONE;
+        int last = -1;
+        List<Integer> group = wildcards;
+        for (List<Integer> candidates : candidatesFor(names)) {
+            int found = findLast(candidates, names, glob -> glob.matches(names, isFolder, /* isExact= */ false));
+            if (found <= last) continue;
+            last = found;
+            group = candidates;
         }
-        return Match.NONE;
+        if (last < 0) return Match.NONE;
+        // Of two spellings of one pattern, the exact one decides.
+        PathGlob matched = globs.get(last);
+        int exact = findLast(
+                group, names, glob -> glob.isSpellingOf(matched) && glob.matches(names, isFolder, /* isExact= */ true));
+        return globs.get(exact < 0 ? last : exact).isNegated() ? Match.NEGATED : Match.MATCHED;
+    }
+
+    private List<List<Integer>> candidatesFor(List<String> names) {
+        if (literals.isEmpty()) return List.of(wildcards);
+        return List.of(wildcards, literalsOf(names.getLast()), literalsOf("/" + String.join("/", names)));
+    }
+
+    private List<Integer> literalsOf(String text) {
+        pacer.advance(STEPS_PER_LOOKUP + text.length());
+        return literals.getOrDefault(NameGlob.composed(text), List.of());
+    }
+
+    /** Returns the last of these positions whose pattern passes the test, or -1. */
+    private int findLast(List<Integer> positions, List<String> names, Predicate<PathGlob> test) {
+        for (int at = positions.size() - 1; at >= 0; at--) {
+            PathGlob glob = globs.get(positions.get(at));
+            pacer.advance(glob.length() + names.size() + names.getLast().length());
+            if (test.test(glob)) return positions.get(at);
+        }
+        return -1;
     }
 
     /** Whether renaming a folder of this name can change what matches below it. */

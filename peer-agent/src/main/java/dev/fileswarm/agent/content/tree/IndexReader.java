@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class IndexReader {
     private static final ContentId EMPTY = new ContentId(MerkleTree.emptyRoot(), ChunkLayout.standard(0));
 
+    /** Includes what a caller does with an entry, such as a search. */
+    private static final int STEPS_PER_ENTRY = 128;
+
+    private final Pacer pacer = new Pacer();
     private final IndexHeader header;
     private final IndexInput in;
     private final BodyLayout layout;
@@ -92,6 +97,7 @@ final class IndexReader {
     /** Moves to the next entry; false after the last one. */
     boolean next() throws IOException {
         if (entriesRead == header.entryCount()) return false;
+        pacer.advance(STEPS_PER_ENTRY + pathLength);
         EntryKind nextKind = EntryKind.decode(in.readByte());
         readPath();
         kind = nextKind;

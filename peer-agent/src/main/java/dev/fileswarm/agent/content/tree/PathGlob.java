@@ -1,7 +1,10 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.base.text.NameGlob;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** One pattern in gitignore syntax. */
 final class PathGlob {
@@ -22,7 +25,7 @@ final class PathGlob {
         isFolderOnly = pattern.endsWith("/");
         String glob = pattern.substring(isNegated ? 1 : 0, pattern.length() - (isFolderOnly ? 1 : 0));
         isAnchored = glob.contains("/");
-        composed = TreePaths.composed(glob);
+        composed = NameGlob.composed(glob);
         for (String part : glob.split("/", -1)) {
             if (part.isEmpty() || part.equals(".")) continue;
             boolean isAnyDepth = part.length() > 1 && part.chars().allMatch(character -> character == '*');
@@ -31,6 +34,19 @@ final class PathGlob {
         if (parts.isEmpty()) throw new IllegalArgumentException("it names nothing; use * for everything");
         // A trailing "/**" matches everything inside a folder, but not the folder itself.
         if (ANY_DEPTH.equals(parts.getLast())) parts.add(ANY_NAME);
+    }
+
+    /** For a pattern without wildcards, the only name that it matches, or the only path with a slash before it. */
+    Optional<String> literal() {
+        if (parts.stream().anyMatch(part -> part.literal().isEmpty())) return Optional.empty();
+        return Optional.of(parts.stream()
+                .map(part -> part.literal().orElseThrow())
+                .collect(Collectors.joining("/", isAnchored ? "/" : "", "")));
+    }
+
+    /** About how many characters a match compares, beside those of the name. */
+    int length() {
+        return composed.length();
     }
 
     boolean isSpellingOf(PathGlob other) {

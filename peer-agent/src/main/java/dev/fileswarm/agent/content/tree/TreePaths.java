@@ -3,7 +3,6 @@ package dev.fileswarm.agent.content.tree;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -19,11 +18,6 @@ public final class TreePaths {
             if (left.charAt(at) != right.charAt(at)) return rank(left.codePointAt(at)) - rank(right.codePointAt(at));
         }
         return left.length() - right.length();
-    }
-
-    /** The form in which a keyboard types accents. macOS stores many names in another. */
-    static String composed(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFC);
     }
 
     /** The last name of a path. */

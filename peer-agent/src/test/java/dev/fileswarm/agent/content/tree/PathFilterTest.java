@@ -3,8 +3,11 @@ package dev.fileswarm.agent.content.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.base.time.Carriers;
+import dev.fileswarm.agent.base.time.Pacer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +68,64 @@ class PathFilterTest {
         PathFilter filter = PathFilter.of(List.of("*a".repeat(40) + "b", "**/a/".repeat(40) + "b/*"), List.of());
 
         assertThat(filter.selects("a/".repeat(100) + "a".repeat(200), false)).isFalse();
+    }
+
+    @Test
+    void a_long_bracket_expression_does_not_overflow_the_stack() {
+        assertThat(PathFilter.of(List.of("[" + "a".repeat(200_000) + "b]"), List.of())
+                        .selects("b", false))
+                .isTrue();
+    }
+
+    @Test
+    void matching_lets_other_threads_run() throws Exception {
+        PathFilter filter = PathFilter.of(List.of("*.tmp"), List.of());
+        Carriers.assertSharedBy(() -> filter.selects("a/b/c", false));
+    }
+
+    @Test
+    void a_pass_over_an_index_lets_other_threads_run() throws Exception {
+        TestTree tree = new TestTree();
+        for (int number = 10_000; number < 13_000; number++) tree.folder("f" + number);
+        try (TreeIndex index = tree.open(folder)) {
+            Carriers.assertSharedBy(
+                    () -> index.descendants("").filter(_ -> isFoundSlowly()).findAny());
+        }
+    }
+
+    /** Makes a pass last several slices on any processor. */
+    private static boolean isFoundSlowly() {
+        for (long start = System.nanoTime(); System.nanoTime() - start < 5_000; ) Thread.onSpinWait();
+        return false;
+    }
+
+    @Test
+    void many_chosen_files_cost_no_more_than_one() {
+        assertThat(stepsToMatchAmong(5_000)).isEqualTo(stepsToMatchAmong(1));
+    }
+
+    private static long stepsToMatchAmong(int chosenCount) {
+        Pacer pacer = new Pacer();
+        GlobList list = new GlobList(
+                IntStream.range(0, chosenCount)
+                        .mapToObj(number -> "/run\\ " + number + "/log")
+                        .toList(),
+                pacer);
+        long before = pacer.steps();
+        assertThat(list.covers(List.of("run 0", "log"), false)).isTrue();
+        assertThat(list.covers(List.of("other", "log"), false)).isFalse();
+        return pacer.steps() - before;
+    }
+
+    @Test
+    void the_last_pattern_decides_whether_or_not_it_has_wildcards() {
+        GlobList list =
+                GlobList.of(List.of("a", "!/d/a", "*b", "!b", "!c", "c*", "/d/e/", "caf\u00e9", "!cafe\u0301", "x\\*"));
+
+        assertThat(List.of("a", "d/a", "b", "c", "d/e", "caf\u00e9", "cafe\u0301", "x*", "xy"))
+                .map(path -> list.match(List.of(path.split("/", -1)), false).name())
+                .containsExactly(
+                        "MATCHED", "NEGATED", "NEGATED", "MATCHED", "NONE", "MATCHED", "NEGATED", "MATCHED", "NONE");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.NamePattern;
+import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -197,7 +198,9 @@ final class Operands {
         }
         Map<String, Set<ContentId>> matches = new TreeMap<>();
         Set<String> agentlessOwners = new TreeSet<>();
+        Pacer pacer = new Pacer();
         for (FileRow offer : onlineOffers) {
+            pacer.advance(pattern.stepsFor(offer.name()));
             if (!pattern.matches(offer.name())) continue;
             if (offer.agentless()) agentlessOwners.add(offer.owner());
             else matches.computeIfAbsent(offer.name(), _ -> new HashSet<>()).add(offer.contentId());

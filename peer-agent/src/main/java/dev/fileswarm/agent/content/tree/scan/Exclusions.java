@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.ConflictNames;
@@ -30,6 +31,8 @@ final class Exclusions {
             "\\.~lock\\..+#|lu\\d\\w+\\.tmp|~\\$.+", // LibreOffice, Microsoft Office
             "\\.goutputstream-\\w+|.+___jb_(?:tmp|old)___")); // GNOME, JetBrains
 
+    private static final int MAX_IGNORE_FILE_BYTES = 16 << 20;
+
     private final ScanOptions options;
 
     /** In order of precedence: the excludes, then the ignore files from the innermost outwards. */
@@ -56,6 +59,9 @@ final class Exclusions {
         Path file = folder.resolve(ScanOptions.IGNORE_FILE);
         if (!Files.isRegularFile(file)) return this;
         try {
+            if (Files.size(file) > MAX_IGNORE_FILE_BYTES)
+                throw new IllegalArgumentException(
+                        "it has more than " + Count.size(MAX_IGNORE_FILE_BYTES) + " of patterns");
             return withIgnoreFile(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), depth);
         } catch (IllegalArgumentException e) {
             throw ScanException.invalidIgnoreFile(file, String.valueOf(e.getMessage()));

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.scan;
 
 import com.google.errorprone.annotations.MustBeClosed;
 import dev.fileswarm.agent.base.layout.OwnFiles;
+import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.content.tree.FileStatus;
 import dev.fileswarm.agent.content.tree.TreeLimits;
 import java.io.IOException;
@@ -20,11 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Visits the entries that a push takes from a folder, in index order. A folder is closed before its children are entered. */
 final class FolderWalk {
+    /** An entry takes a few system calls, during which a virtual thread keeps its carrier. */
+    private static final int STEPS_PER_ENTRY = 2_048;
+
     private static final StatusReader FROM_DISK = location -> FileStatus.of(location, LinkOption.NOFOLLOW_LINKS);
 
     private final ScanOptions options;
     private final Visitor visitor;
     private final @Nullable FolderCache cache;
+    private final Pacer pacer = new Pacer();
 
     /** The path of the current entry. */
     private final List<String> names = new ArrayList<>();
@@ -146,7 +151,7 @@ final class FolderWalk {
 
     private void visit(Path location, String name, boolean isNameValid, StatusReader reader, Exclusions exclusions)
             throws IOException, InterruptedException {
-        if (Thread.interrupted()) throw new InterruptedException("listing " + location);
+        pacer.advanceInterruptibly(STEPS_PER_ENTRY);
         names.add(name);
         String path = String.join("/", names);
         Optional<FileStatus> status = statusUnlessLeftOut(path, location, reader, exclusions);

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.swarm.tree.reuse;
 
+import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ final class RenamedFiles {
     private static final int MAX_FILES_PER_NUMBER = 1_024;
 
     private static final int MAX_NUMBERS = 8;
+    private static final int STEPS_PER_FILE = 64;
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
     /** Takes {@code step-10} rather than {@code step-9}. */
@@ -35,6 +37,7 @@ final class RenamedFiles {
 
     private final Map<PlacedNumber, List<TreeEntry.File>> byNumber = new HashMap<>();
 
+    private final Pacer pacer = new Pacer();
     private int numberCount;
 
     /** One of the numbers in a path. Paths have the same shape if they differ only in their numbers. */
@@ -63,7 +66,9 @@ final class RenamedFiles {
         Map<TreeEntry.File, Integer> shared = new HashMap<>();
         for (PlacedNumber number : numbersOf(next)) {
             List<TreeEntry.File> files = byNumber.getOrDefault(number, List.of());
-            if (files.size() <= MAX_FILES_PER_NUMBER) files.forEach(file -> shared.merge(file, 1, Integer::sum));
+            if (files.size() > MAX_FILES_PER_NUMBER) continue;
+            pacer.advance((long) STEPS_PER_FILE * files.size());
+            files.forEach(file -> shared.merge(file, 1, Integer::sum));
         }
         return shared.entrySet().stream()
                 .max(Map.Entry.<TreeEntry.File, Integer>comparingByValue()

@@ -342,6 +342,15 @@ class TreeScannerTest extends ScanFixture {
     }
 
     @Test
+    void a_huge_ignore_file_is_refused_unread() throws Exception {
+        Files.createDirectories(source);
+        shell("truncate -s 3G .fileswarmignore");
+
+        assertThat(assertFails(this::scan, ScanException.Kind.INVALID_IGNORE_FILE, ".fileswarmignore"))
+                .hasMessageContaining("16.0 MiB");
+    }
+
+    @Test
     void a_missing_source_a_pipe_and_a_malformed_ignore_file_fail_by_name() throws Exception {
         assertFails(this::scan, ScanException.Kind.NOT_FOUND, "");
 

@@ -1,14 +1,16 @@
-package dev.fileswarm.agent.content.tree;
+package dev.fileswarm.agent.base.text;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A glob for one name: {@code *}, {@code ?}, bracket expressions and backslash escapes, matched by code point. */
-final class NameGlob {
+public final class NameGlob {
     /** Stands for {@code *} among the tokens. */
     private static final IntPredicate STAR = character -> true;
 
@@ -27,23 +29,45 @@ final class NameGlob {
             Map.entry("upper", "Upper"),
             Map.entry("xdigit", "XDigit"));
 
-    private final List<IntPredicate> tokens;
+    private final Form exact;
 
     /** The same in Unicode's composed form; null for a glob of ASCII, which has no other. */
-    private final @Nullable List<IntPredicate> composedTokens;
+    private final @Nullable Form composed;
+
+    /** A parsed glob. One without wildcards keeps only its text, so that long lists of names stay small. */
+    private record Form(@Nullable String literal, List<IntPredicate> tokens) {
+        boolean matches(String name) {
+            return literal != null ? literal.equals(name) : NameGlob.matches(tokens, name);
+        }
+    }
 
     /** @throws IllegalArgumentException with the reason, if the glob is malformed */
-    NameGlob(String glob) {
-        this.tokens = new Parser(glob).tokens();
-        this.composedTokens = glob.chars().allMatch(character -> character < 0x80)
-                ? null
-                : new Parser(TreePaths.composed(glob)).tokens();
+    public NameGlob(String glob) {
+        this.exact = new Parser(glob).form();
+        this.composed = glob.chars().allMatch(character -> character < 0x80) ? null : new Parser(composed(glob)).form();
+    }
+
+    /** The form in which a keyboard types accents. macOS stores many names in another. */
+    public static String composed(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFC);
+    }
+
+    /** Returns the position after the bracket expression that starts at a position. Throws as the constructor does. */
+    static int endOfBrackets(String glob, int start) {
+        Parser parser = new Parser(glob);
+        parser.at = start + 1;
+        var _ = parser.bracketExpression();
+        return parser.at;
+    }
+
+    /** The name that a glob without wildcards stands for. */
+    public Optional<String> literal() {
+        return Optional.ofNullable(exact.literal());
     }
 
     /** Unless the match must be exact, an accent matches in either of its forms. */
-    boolean matches(String name, boolean isExact) {
-        return matches(tokens, name)
-                || (!isExact && composedTokens != null && matches(composedTokens, TreePaths.composed(name)));
+    public boolean matches(String name, boolean isExact) {
+        return exact.matches(name) || (!isExact && composed != null && composed.matches(composed(name)));
     }
 
     /** Backtracks only to the latest star, so the time is at most the product of the two lengths. */
@@ -77,17 +101,21 @@ final class NameGlob {
 
     private static final class Parser {
         private final String glob;
+        private final int lastClassEnd;
         private int at;
 
         Parser(String glob) {
             this.glob = glob;
+            this.lastClassEnd = glob.lastIndexOf(":]");
         }
 
-        List<IntPredicate> tokens() {
+        Form form() {
             List<IntPredicate> tokens = new ArrayList<>();
+            StringBuilder text = new StringBuilder();
+            int literals = 0;
             while (at < glob.length()) {
                 if (accept("*")) {
-                    tokens.add(STAR);
+                    if (tokens.isEmpty() || !STAR.equals(tokens.getLast())) tokens.add(STAR);
                 } else if (accept("?")) {
                     tokens.add(character -> true);
                 } else if (accept("[")) {
@@ -95,23 +123,30 @@ final class NameGlob {
                 } else {
                     int expected = literal();
                     tokens.add(character -> character == expected);
+                    text.appendCodePoint(expected);
+                    literals++;
                 }
             }
-            return tokens;
+            return literals == tokens.size() ? new Form(text.toString(), List.of()) : new Form(null, tokens);
         }
 
         private IntPredicate bracketExpression() {
             boolean isNegated = accept("!") || accept("^");
-            IntPredicate members = member();
-            while (!accept("]")) members = members.or(member());
-            return isNegated ? members.negate() : members;
+            List<IntPredicate> members = new ArrayList<>();
+            do members.add(member());
+            while (!accept("]"));
+            return character -> {
+                for (IntPredicate member : members) {
+                    if (member.test(character)) return !isNegated;
+                }
+                return isNegated;
+            };
         }
 
         private IntPredicate member() {
             if (at == glob.length())
                 throw new IllegalArgumentException("a \"[\" is not closed; write \\[ to match one");
-            int classEnd = glob.indexOf(":]", at + 2);
-            if (classEnd >= 0 && accept("[:")) return characterClass(classEnd);
+            if (lastClassEnd >= at + 2 && accept("[:")) return characterClass(glob.indexOf(":]", at));
             int low = literal();
             boolean isRange = at + 1 < glob.length() && !glob.startsWith("-]", at) && accept("-");
             int high = isRange ? literal() : low;
