@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -60,8 +61,16 @@ record FilePreview(Kind kind, long size, String mediaType, String data) {
             Kind kind = type.equals(PDF_TYPE) ? Kind.PDF : Kind.IMAGE;
             return new FilePreview(kind, sizeBytes, type, Base64.getEncoder().encodeToString(bytes.toByteArray()));
         }
-        return TextPatch.asText(bytes.toByteArray())
-                .map(text -> new FilePreview(Kind.TEXT, sizeBytes, "", text))
-                .orElseGet(() -> new FilePreview(Kind.BINARY, sizeBytes, "", ""));
+        byte[] content = bytes.toByteArray();
+        return isReadable(content)
+                ? new FilePreview(Kind.TEXT, sizeBytes, "", TextPatch.decode(content))
+                : new FilePreview(Kind.BINARY, sizeBytes, "", "");
+    }
+
+    /** Any bytes are valid Windows-1252, so only control characters tell other data from such text. */
+    private static boolean isReadable(byte[] bytes) {
+        return TextPatch.isText(bytes)
+                && (TextPatch.asUtf8(bytes).isPresent()
+                        || IntStream.range(0, bytes.length).noneMatch(at -> bytes[at] > 0 && bytes[at] < '\b'));
     }
 }

@@ -1,62 +1,108 @@
 package dev.fileswarm.agent.service.history;
 
-import com.github.difflib.DiffUtils;
-import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
-import com.github.difflib.patch.AbstractDelta;
+import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.service.history.LineDiff.Edit;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.RandomAccess;
 import java.util.stream.IntStream;
 
-/** Unified diffs in the form that {@code git apply} takes. Pure. */
+/** Unified diffs in the form that {@code git apply} and GNU {@code patch} take. An interrupt ends a comparison. */
 public final class TextPatch {
     /** A larger file is only named. */
     public static final int MAX_FILE_BYTES = 2 << 20;
 
-    /** Comparing takes quadratic time, so a file in which more lines differ is shown as rewritten. */
-    private static final int MAX_DIFFERING_LINES = 10_000;
-
     private static final int CONTEXT_LINES = 3;
+    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+    private static final byte[] NOTHING = {};
+
+    /** The digits that Git prints of an object's id. */
+    private static final int ID_DIGITS = 7;
 
     private TextPatch() {}
 
-    /** Empty unless the bytes are UTF-8 without NUL. */
-    public static Optional<String> asText(byte[] bytes) {
+    /** As for Git, a file without NUL is text, whatever its encoding is. */
+    public static boolean isText(byte[] bytes) {
+        for (byte value : bytes) {
+            if (value == 0) return false;
+        }
+        return true;
+    }
+
+    /** Empty unless the bytes are valid UTF-8. */
+    public static Optional<String> asUtf8(byte[] bytes) {
         try {
             return Optional.of(StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(bytes))
-                            .toString())
-                    .filter(text -> text.indexOf('\0') < 0);
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString());
         } catch (CharacterCodingException e) {
             return Optional.empty();
         }
     }
 
-    /** The patch for a change of a file or a link. The text of a link is its target, and that of nothing is empty. */
-    public static String of(EntryPair change, String before, String after) {
+    /** Decodes text for a reader: as UTF-8, or else as Windows-1252, which has the letters of Latin-1. */
+    public static String decode(byte[] bytes) {
+        return asUtf8(bytes).orElseGet(() -> new String(bytes, WINDOWS_1252));
+    }
+
+    /**
+     * The patch for a change of a file or a link. Its hunks have the files' own bytes, and its paths are UTF-8. The bytes of a link are
+     * its target, and anything else that is no file has none.
+     */
+    public static byte[] of(EntryPair change, byte[] before, byte[] after) throws InterruptedException {
+        return patchOf(change, before, after).getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Has one character for each byte. */
+    private static String patchOf(EntryPair change, byte[] before, byte[] after) throws InterruptedException {
         TreeEntry former = change.former();
         TreeEntry next = change.next();
         if (former != null && next != null && former.getClass() != next.getClass())
-            return of(new EntryPair(former, null), before, "") + of(new EntryPair(null, next), "", after);
+            return patchOf(new EntryPair(former, null), before, NOTHING)
+                    + patchOf(new EntryPair(null, next), NOTHING, after);
         if (change.isOnlyFolder()) return "";
-        String left = quote("a/" + change.any().path());
-        String right = quote("b/" + change.any().path());
+        String path = undecoded(change.any().path().getBytes(StandardCharsets.UTF_8));
+        String left = quote("a/" + path);
+        String right = quote("b/" + path);
         String header = "diff --git " + left + " " + right + "\n";
         if (former == null || next == null)
             header += (former == null ? "new" : "deleted") + " file mode " + modeOf(change.any()) + "\n";
         else if (!modeOf(former).equals(modeOf(next)))
             header += "old mode " + modeOf(former) + "\nnew mode " + modeOf(next) + "\n";
-        if (before.equals(after)) return header;
+        // Only an index line tells GNU patch that a changed path is a link, or that a deleted file was empty.
+        if (former instanceof TreeEntry.Link && next != null)
+            header += "index " + blobId(before) + ".." + blobId(after) + " " + modeOf(next) + "\n";
+        else if (next == null && before.length == 0)
+            header += "index " + blobId(before) + ".." + "0".repeat(ID_DIGITS) + "\n";
+        if (Arrays.equals(before, after)) return header;
         return header + "--- " + (former == null ? "/dev/null" : left) + "\n+++ " + (next == null ? "/dev/null" : right)
-                + "\n" + hunks(before, after);
+                + "\n" + hunks(undecoded(before), undecoded(after));
+    }
+
+    private static String undecoded(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    private static String blobId(byte[] content) {
+        try {
+            MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
+            sha1.update(("blob " + content.length + "\0").getBytes(StandardCharsets.US_ASCII));
+            return HexFormat.of().formatHex(sha1.digest(content)).substring(0, ID_DIGITS);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-1", e);
+        }
     }
 
     private static String modeOf(TreeEntry entry) {
@@ -72,22 +118,12 @@ public final class TextPatch {
         return escaped.length() == path.length() && !path.contains(" ") ? path : "\"" + escaped + "\"";
     }
 
-    /** Replaces a range of the former lines by one of the next. */
-    private record Edit(int start, int end, int nextStart, int nextEnd) {
-        static Edit of(AbstractDelta<String> delta) {
-            return new Edit(
-                    delta.getSource().getPosition(),
-                    delta.getSource().last() + 1,
-                    delta.getTarget().getPosition(),
-                    delta.getTarget().last() + 1);
-        }
-    }
-
-    /** The hunks alone. The library's own formatter drops the difference between line ends. */
-    public static String hunks(String before, String after) {
-        List<String> former = linesOf(before);
-        List<String> next = linesOf(after);
-        List<Edit> edits = editsBetween(former, next);
+    /** The hunks alone. Lines differ also if only their ends do. */
+    public static String hunks(String before, String after) throws InterruptedException {
+        Pacer pacer = new Pacer();
+        List<String> former = new Lines(before, pacer);
+        List<String> next = new Lines(after, pacer);
+        List<Edit> edits = LineDiff.between(former, next, pacer);
         StringBuilder out = new StringBuilder();
         int first = 0;
         for (int end = 1; end <= edits.size(); end++) {
@@ -97,33 +133,6 @@ public final class TextPatch {
             first = end;
         }
         return out.toString();
-    }
-
-    private static List<Edit> editsBetween(List<String> former, List<String> next) {
-        if (countNewNeighbours(former, next) + countNewNeighbours(next, former) > 2L * MAX_DIFFERING_LINES)
-            return List.of(new Edit(0, former.size(), 0, next.size()));
-        List<Edit> edits = new ArrayList<>();
-        for (AbstractDelta<String> delta :
-                DiffUtils.diff(former, next, new MyersDiffWithLinearSpace<>()).getDeltas()) {
-            Edit edit = Edit.of(delta);
-            Edit from = !edits.isEmpty() && edits.getLast().end() >= edit.start() ? edits.removeLast() : edit;
-            edits.add(new Edit(
-                    Math.min(from.start(), edit.start()),
-                    Math.max(from.end(), edit.end()),
-                    Math.min(from.nextStart(), edit.nextStart()),
-                    Math.max(from.nextEnd(), edit.nextEnd())));
-        }
-        return edits;
-    }
-
-    /** Estimates how much differs, also if the lines were only reordered. */
-    private static long countNewNeighbours(List<String> former, List<String> next) {
-        Set<Integer> known = IntStream.range(1, former.size())
-                .mapToObj(at -> former.subList(at - 1, at + 1).hashCode())
-                .collect(Collectors.toSet());
-        return IntStream.range(1, next.size())
-                .filter(at -> !known.contains(next.subList(at - 1, at + 1).hashCode()))
-                .count();
     }
 
     private static void appendHunk(StringBuilder out, List<Edit> edits, List<String> former, List<String> next) {
@@ -152,8 +161,34 @@ public final class TextPatch {
             out.append(sign).append(line).append(line.endsWith("\n") ? "" : "\n\\ No newline at end of file\n");
     }
 
-    /** Each line keeps its end. */
-    private static List<String> linesOf(String text) {
-        return text.isEmpty() ? List.of() : List.of(text.split("(?<=\n)", 0));
+    /** The lines of a text, each with its end. It holds only their offsets, because a file can have millions of lines. */
+    private static final class Lines extends AbstractList<String> implements RandomAccess {
+        private final String text;
+        private final Pacer pacer;
+        private final int[] ends;
+
+        Lines(String text, Pacer pacer) {
+            this.text = text;
+            this.pacer = pacer;
+            IntStream.Builder found = IntStream.builder();
+            for (int end = 0; end < text.length(); ) {
+                int lineFeed = text.indexOf('\n', end);
+                end = lineFeed < 0 ? text.length() : lineFeed + 1;
+                found.add(end);
+                pacer.advance(1);
+            }
+            this.ends = found.build().toArray();
+        }
+
+        @Override
+        public String get(int line) {
+            pacer.advance(1);
+            return text.substring(line == 0 ? 0 : ends[line - 1], ends[line]);
+        }
+
+        @Override
+        public int size() {
+            return ends.length;
+        }
     }
 }

@@ -53,8 +53,12 @@ class HistoryRoutesTest {
     void a_machine_without_a_copy_previews_small_text() throws Exception {
         Files.write(source.resolve("binary"), new byte[1]);
         Files.write(source.resolve("large"), new byte[TextPatch.MAX_FILE_BYTES + 1]);
+        Files.write(source.resolve("windows"), new byte[] {'5', (byte) 0x80, (byte) 0xfc});
+        Files.write(source.resolve("noise"), new byte[] {1, (byte) 0xfc});
         agents.push(source, "docs");
         try (OpenPage page = open("bob")) {
+            assertThat(preview(page, "windows").path("data").asString()).isEqualTo("5€ü");
+            assertThat(preview(page, "noise").path("kind").asString()).isEqualTo("BINARY");
             assertThat(preview(page, "lab/notes").path("data").asString()).isEqualTo("first");
             assertThat(preview(page, "binary").path("kind").asString()).isEqualTo("BINARY");
             assertThat(preview(page, "large").path("kind").asString()).isEqualTo("TOO_LARGE");

@@ -2,13 +2,13 @@ package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.PathPatterns;
 import dev.fileswarm.agent.cli.values.Seconds;
-import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeDiff;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -28,7 +28,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.NullMarked;
@@ -107,7 +106,10 @@ public final class DiffCommand extends Command {
                         .filter(change ->
                                 TreePaths.isWithin(change.entry().path(), path) && filter.selects(change.entry()))
                         .iterator();
-                summarize(before.version(), after.version(), printChanges(changes, before.version(), after.version()));
+                PatchGaps gaps = new PatchGaps(newIndex);
+                Map<TreeDiff.Kind, Long> counts = printChanges(changes, before.version(), after.version(), gaps);
+                reportGaps(gaps, after.version());
+                summarize(before.version(), after.version(), counts, gaps);
             }
         }
         return ExitStatus.OK;
@@ -123,7 +125,7 @@ public final class DiffCommand extends Command {
 
     /** Returns how many changes of each kind were printed. */
     private Map<TreeDiff.Kind, Long> printChanges(
-            Iterator<TreeDiff.Change> changes, ArtifactVersion before, ArtifactVersion after)
+            Iterator<TreeDiff.Change> changes, ArtifactVersion before, ArtifactVersion after, PatchGaps gaps)
             throws AgentException, IOException, InterruptedException {
         Map<TreeDiff.Kind, Long> counts = new EnumMap<>(TreeDiff.Kind.class);
         for (TreeDiff.Kind kind : TreeDiff.Kind.values()) counts.put(kind, 0L);
@@ -138,24 +140,27 @@ public final class DiffCommand extends Command {
         return agent().call(agent -> {
             PatchPrinter printer =
                     new PatchPrinter(invocation(), agent, FetchOptions.of(null, giveUpAfter, null), history);
-            for (; !unpatched.isEmpty(); unpatched.removeFirst())
-                printPatch(printer, unpatched.getFirst(), before, after);
+            for (; !unpatched.isEmpty(); unpatched.removeFirst()) {
+                TreeDiff.Change change = unpatched.getFirst();
+                printer.print(change, fields(change), before, after)
+                        .ifPresent(reason -> gaps.add(reason, change.entry().path()));
+                gaps.addEmptyFoldersOf(change);
+            }
             return counts;
         });
     }
 
-    private void printPatch(PatchPrinter printer, TreeDiff.Change change, ArtifactVersion before, ArtifactVersion after)
-            throws AgentException, IOException, InterruptedException {
-        EntryPair pair = change.kind() == TreeDiff.Kind.REMOVED
-                ? new EntryPair(change.entry(), null)
-                : new EntryPair(change.previous(), change.entry());
-        Optional<String> text = printer.patchOf(pair, before, after);
-        Map<String, Object> fields = fields(change);
-        text.ifPresent(found -> fields.put("patch", found));
-        if (output().isJson()) output().event("change", fields);
-        else
-            printer.print(text.orElseGet(() -> "# binary or large file " + word(change.kind()) + ": "
-                    + TreePaths.quote(change.entry().path()) + "\n"));
+    /** Fails only for files that history lacks, since another machine could make their patches. */
+    private void reportGaps(PatchGaps gaps, ArtifactVersion after) {
+        if (gaps.count() == 0) return;
+        output().warn(Advice.of("the patch leaves out " + gaps.describe() + "; to fetch the whole version: ")
+                .command("get " + ShellWord.of(after.reference())));
+        if (gaps.has(PatchGaps.Reason.MISSING))
+            throw new CommandFailure(
+                    ErrorCode.NOT_IN_HISTORY,
+                    "the patch is incomplete",
+                    "this machine's history lacks the missing files, for want of space or because of their age",
+                    "make the patch on another machine that had both versions, or leave them out with --exclude");
     }
 
     private static String line(TreeDiff.Change change) {
@@ -191,11 +196,13 @@ public final class DiffCommand extends Command {
         return fields;
     }
 
-    private void summarize(ArtifactVersion before, ArtifactVersion after, Map<TreeDiff.Kind, Long> counts) {
+    private void summarize(
+            ArtifactVersion before, ArtifactVersion after, Map<TreeDiff.Kind, Long> counts, PatchGaps gaps) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("from", before.reference());
         fields.put("to", after.reference());
         counts.forEach((kind, count) -> fields.put(word(kind), count));
+        if (patch) fields.put("omitted", gaps.count());
         output().result(fields);
         if (output().isJson()) return;
         output().note(counts.entrySet().stream()
@@ -203,7 +210,7 @@ public final class DiffCommand extends Command {
                 .collect(Collectors.joining(", ", before.reference() + " to " + after.reference() + ": ", "")));
     }
 
-    private static String word(TreeDiff.Kind kind) {
-        return kind.name().toLowerCase(Locale.ROOT);
+    static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
     }
 }

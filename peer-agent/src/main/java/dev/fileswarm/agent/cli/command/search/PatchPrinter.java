@@ -1,19 +1,25 @@
 package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.command.search.PatchGaps.Reason;
 import dev.fileswarm.agent.cli.output.Style;
 import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.TreeDiff;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.history.TextPatch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -21,27 +27,40 @@ import org.jspecify.annotations.Nullable;
 /** Reads the two sides of changed files, and prints their unified diffs. */
 @NullMarked
 record PatchPrinter(Invocation invocation, AgentService agent, FetchOptions options, boolean isFromHistory) {
-    /** Empty for a binary or very large file. Both entries have their paths in their whole trees. */
-    Optional<String> patchOf(EntryPair change, ArtifactVersion before, ArtifactVersion after)
+    private static final byte[] NOTHING = {};
+
+    /** Prints a change with its patch, and returns why it has none, if so. With {@code --json}, the patch joins the change's fields. */
+    Optional<Reason> print(
+            TreeDiff.Change change, Map<String, Object> fields, ArtifactVersion before, ArtifactVersion after)
             throws AgentException, IOException, InterruptedException {
-        if (change.former() instanceof TreeEntry.File former
-                && change.next() instanceof TreeEntry.File next
-                && former.content().equals(next.content())) return Optional.of(TextPatch.of(change, "", ""));
-        if (isTooLarge(change.former()) || isTooLarge(change.next())) return Optional.empty();
-        Optional<String> formerText = textOf(change.former(), before);
-        return formerText.isEmpty()
-                ? formerText
-                : textOf(change.next(), after).map(text -> TextPatch.of(change, formerText.get(), text));
+        EntryPair pair = change.kind() == TreeDiff.Kind.REMOVED
+                ? new EntryPair(change.entry(), null)
+                : new EntryPair(change.previous(), change.entry());
+        if (pair.former() instanceof TreeEntry.File former
+                && pair.next() instanceof TreeEntry.File next
+                && former.content().equals(next.content())) return print(TextPatch.of(pair, NOTHING, NOTHING), fields);
+        if (isTooLarge(pair.former()) || isTooLarge(pair.next())) return omit(change, Reason.LARGE, fields);
+        try {
+            byte[] former = read(pair.former(), before);
+            if (!TextPatch.isText(former)) return omit(change, Reason.BINARY, fields);
+            byte[] next = read(pair.next(), after);
+            return TextPatch.isText(next)
+                    ? print(TextPatch.of(pair, former, next), fields)
+                    : omit(change, Reason.BINARY, fields);
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.NOT_IN_HISTORY)) throw e;
+            return omit(change, Reason.MISSING, fields);
+        }
     }
 
     private static boolean isTooLarge(@Nullable TreeEntry entry) {
         return entry instanceof TreeEntry.File file && file.sizeBytes() > TextPatch.MAX_FILE_BYTES;
     }
 
-    private Optional<String> textOf(@Nullable TreeEntry entry, ArtifactVersion version)
+    private byte[] read(@Nullable TreeEntry entry, ArtifactVersion version)
             throws AgentException, IOException, InterruptedException {
-        if (entry instanceof TreeEntry.Link link) return Optional.of(link.target());
-        if (!(entry instanceof TreeEntry.File file) || file.sizeBytes() == 0) return Optional.of("");
+        if (entry instanceof TreeEntry.Link link) return link.target().getBytes(StandardCharsets.UTF_8);
+        if (!(entry instanceof TreeEntry.File file) || file.sizeBytes() == 0) return NOTHING;
         FetchRequest request = FetchRequest.toStream(version, file.path(), options);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         if (isFromHistory) agent.history().stream(request, bytes);
@@ -49,17 +68,47 @@ record PatchPrinter(Invocation invocation, AgentService agent, FetchOptions opti
             agent.stream(request, bytes, event -> {
                 if (event instanceof AgentEvent.Note note) invocation.output().note(note.text());
             });
-        return TextPatch.asText(bytes.toByteArray());
+        return bytes.toByteArray();
+    }
+
+    private Optional<Reason> print(byte[] patch, Map<String, Object> fields) {
+        if (invocation.output().isJson()) {
+            TextPatch.asUtf8(patch)
+                    .ifPresentOrElse(
+                            text -> fields.put("patch", text),
+                            () -> fields.put("patchBase64", Base64.getEncoder().encodeToString(patch)));
+            invocation.output().event("change", fields);
+        } else {
+            write(patch);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Reason> omit(TreeDiff.Change change, Reason reason, Map<String, Object> fields) {
+        if (invocation.output().isJson()) {
+            fields.put("omitted", DiffCommand.word(reason));
+            invocation.output().event("change", fields);
+        } else {
+            String comment = "# " + (reason == Reason.MISSING ? "missing" : "binary or large") + " file "
+                    + DiffCommand.word(change.kind()) + ": "
+                    + TreePaths.quote(change.entry().path()) + "\n";
+            write(comment.getBytes(StandardCharsets.UTF_8));
+        }
+        return Optional.of(reason);
     }
 
     /** A terminal gets colours and no control characters, and a pipe the exact bytes. */
-    void print(String patch) {
+    private void write(byte[] patch) {
         if (!invocation.surroundings().outIsTerminal()) {
-            invocation.surroundings().out().writeBytes(patch.getBytes(StandardCharsets.UTF_8));
+            invocation.surroundings().out().writeBytes(patch);
             invocation.output().requireWritten();
             return;
         }
-        patch.lines().forEach(line -> invocation.output().line(styleOf(line).of(line.replace("\t", "    "))));
+        // Each line is decoded by itself, because the paths and the two sides can have different encodings.
+        new String(patch, StandardCharsets.ISO_8859_1)
+                .lines()
+                .map(line -> TextPatch.decode(line.getBytes(StandardCharsets.ISO_8859_1)))
+                .forEach(line -> invocation.output().line(styleOf(line).of(line.replace("\t", "    "))));
     }
 
     private static Style styleOf(String line) {

@@ -11,15 +11,19 @@ import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.tracker.FakeTracker;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -118,25 +122,86 @@ class HistoryTest extends TwoWritersFixture {
         assertThat(latest()).isEqualTo(2);
     }
 
-    @Test
-    void git_applies_the_patch_between_two_pushes() throws Exception {
-        shell("cd annas; seq 100 > long; printf 'a\\r\\nb\\r\\n' > dos; ln -s plan link; touch void");
+    /** Pushes the folder as v2, keeps that state as {@code before}, and pushes a change as v3. */
+    private void pushChange(String preparation, String change) throws Exception {
+        shell("cd annas; " + preparation);
         ok(push(anna, annas));
-        shell("""
-        cp -a annas before; cd annas; seq 3 104 | sed '20d; 24s/$/x/; 60i new' > long; printf 'a\\r\\nb\\n' > dos
-        ln -sf notes link; echo >> plan; chmod +x notes; rm -r void train; echo file > train; touch empty
-        echo text > 'a "b" ä'; printf '\\0' > binary; seq 500000 > large""");
+        shell("cp -a annas before; cd annas; " + change);
         ok(push(anna, annas));
+    }
 
-        String patch = anna.run("diff", "--patch", artifact + ":v2", artifact).out();
-        assertThat(patch).contains("large file added: \"binary\"", "large file added: \"large\"");
-        Files.writeString(folder.resolve("patch"), patch);
-        shell("cd before; git init -q; git apply ../patch; rm -rf .git; cp ../annas/binary ../annas/large .");
-        assertThat(describe(folder.resolve("before"))).isEqualTo(describe(annas));
+    /** Writes the exact bytes of the patch since v2 to the file {@code patch}, and returns the notes and warnings. */
+    private String savePatch(int status, String... options) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        List<String> command = Stream.concat(
+                        Stream.of("diff", "--patch", artifact + ":v2", artifact), Stream.of(options))
+                .toList();
+        int actual = anna.execute(anna.surroundings(out, err), command);
+        Files.write(folder.resolve("patch"), out.toByteArray());
+        String notes = err.toString(StandardCharsets.UTF_8);
+        assertThat(actual).as(notes).isEqualTo(status);
+        return notes;
+    }
+
+    @Test
+    void git_and_patch_apply_the_changes_between_two_pushes() throws Exception {
+        pushChange("""
+        seq 100 > long; printf 'a\\r\\nb\\r\\n' > dos; printf 'caf\\351\\nx' > latin; touch void filled
+        echo x | tee emptied moved to-link 'x y' > 'x\\y'; for l in link gone to-file; do ln -s plan $l; done""", """
+        seq 3 104 | sed '20d; 24s/$/x/; 60i new' > long; printf 'a\\r\\nb\\n' > dos; printf 'caf\\351\\n\\374\\205' > latin
+        ln -sf notes link; ln -sf notes to-link; rm -r void gone to-file train 'x\\y'; echo file > to-file; ln -s plan new-link
+        echo >> plan; chmod +x notes; touch empty; : > emptied; echo x > filled; mv moved test; echo y > 'x y'
+        echo text > 'a "b" ä'; echo text > ü; echo text > "$(printf 'tab\\tand\\nline')"; chmod +x long""");
+
+        assertThat(savePatch(0)).doesNotContain("warning");
+        shell("""
+        cp -a before by-patch; (cd by-patch; patch -p1 --batch < ../patch); diff -r --no-dereference by-patch annas
+        cd before; git init -q; git apply ../patch; rm -rf .git; diff -r --no-dereference . ../annas
+        test -x notes -a -x long -a -x ../by-patch/notes -a -x ../by-patch/long""");
+
         assertThat(anna.run("diff", "--patch", "--json", artifact + ":v2/plan", artifact)
                         .out())
-                .contains("+plan")
+                .contains("\"patch\":", "+plan")
                 .doesNotContain("long");
+        String latin = anna.run("diff", "--patch", artifact + ":v2/latin", artifact, "--json")
+                .out();
+        assertThat(latin).doesNotContain("\"patch\":");
+        assertThat(new String(
+                        Base64.getDecoder().decode(latin.split("\"patchBase64\":\"|\"}", -1)[1]),
+                        StandardCharsets.ISO_8859_1))
+                .contains(" café\n", "+ü\u0085\n");
+        assertThat(annaTyping("")
+                        .run("diff", "--patch", artifact + ":v2", artifact)
+                        .out())
+                .contains(" café", "+ü…", "b/ü");
+    }
+
+    @Test
+    void a_warning_counts_what_the_patch_leaves_out() throws Exception {
+        pushChange("printf '\\0' > picture; mkdir drained; echo x > drained/x", """
+        printf '\\0\\1' > picture; printf '\\377\\376a\\0' > utf16; seq 500000 > large; mkdir hollow; rm drained/x
+        rm -r train plan; echo file > train; mkdir plan; echo x > plan/x""");
+
+        assertThat(savePatch(0, "--quiet"))
+                .contains("warning: the patch leaves out 2 binary files (\"picture\", \"utf16\"), ")
+                .contains("1 file over 2.0 MiB (\"large\"), 2 empty folders (\"drained\", \"hollow\")");
+        assertThat(folder.resolve("patch")).content().contains("# binary or large file added: \"large\"");
+        shell("""
+        cd before; git init -q; git apply ../patch; rm -rf .git
+        for left in picture utf16 large hollow drained; do cp -a ../annas/$left .; done""");
+        assertThat(describe(folder.resolve("before"))).isEqualTo(describe(annas));
+        savePatch(0, "--json");
+        assertThat(folder.resolve("patch")).content().contains("\"omitted\":\"binary\"", "\"omitted\":5");
+    }
+
+    @Test
+    void a_patch_goes_on_after_a_file_that_history_lacks_and_then_fails() throws Exception {
+        pushChange("echo lost > notes", "echo new > notes; echo new > plan");
+        Files.delete(keptBy(anna, "lost\n"));
+
+        assertThat(savePatch(3, "--history")).contains("leaves out 1 missing file (\"notes\")");
+        assertThat(folder.resolve("patch")).content().contains("+++ b/plan");
     }
 
     @Test
