@@ -584,7 +584,9 @@ class PageTest {
 
         Files.writeString(into.resolve("paper/notes.txt"), "Pete's");
         Files.writeString(paulas.resolve("notes.txt"), "Paula's");
-        Files.writeString(paulas.resolve("draft.html"), "<h1>Paper</h1>\nA bad paragraph.\n");
+        Files.writeString(
+                paulas.resolve("draft.html"),
+                "<h1>Paper</h1>\nA bad paragraph.\n" + "Filler\n".repeat(3_000) + "The end.\n");
         Files.move(figures, folder.resolve("trash"));
         paula.run("push", paulas.toString(), "-m", "Shorten").expect(0);
         browser.reload();
@@ -651,6 +653,9 @@ class PageTest {
         browser.await("del", "A good paragraph.");
         browser.await("[aria-label=Text]", "<h1>Paper</h1>");
         checkLook("agent-file");
+        assertThat(browser.await("[aria-label=Text]").getText()).doesNotContain("The end.");
+        browser.click("[aria-label=Text] + p button", "Show more");
+        browser.await("[aria-label=Text]", "The end.");
         browser.click(".revisions button", "Added by paula");
         browser.click("button", "Restore v1");
         browser.click("dialog button", "Restore");

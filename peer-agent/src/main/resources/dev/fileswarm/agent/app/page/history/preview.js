@@ -9,12 +9,16 @@ import { Empty } from '/kit/status.js';
 
 /** @import { FilePreview } from '/page/agent/types.js' */
 
+/** The browser takes seconds to lay out a whole large file, so a text is shown in portions. */
+const PORTION_LINES = 2_000;
+const PORTION_CHARACTERS = 200_000;
+
 /** @param {{name: string, preview: FilePreview}} props */
 export function Preview({ name, preview }) {
   if (preview.size === 0) return html`<${Empty} icon="file" title="This file is empty" />`;
   switch (preview.kind) {
     case 'TEXT':
-      return html`<pre class="file-text" tabindex="0" role="group" aria-label="Text">${preview.data}</pre>`;
+      return html`<${LongText} text=${preview.data} label="Text" />`;
     case 'IMAGE':
       return html`<${Picture} name=${name} preview=${preview} />`;
     case 'PDF':
@@ -22,15 +26,53 @@ export function Preview({ name, preview }) {
     case 'TOO_LARGE':
       return noPreview(`At ${size(preview.size)}, this file is too large.`);
     default:
-      return noPreview('This file is not UTF-8 text, an image or a PDF.');
+      return noPreview('This file is not text, an image or a PDF.');
   }
 }
 
 /** @param {{hunks: string}} props those of a unified diff */
 export function TextChanges({ hunks }) {
-  // Neighbouring lines with the same sign share an element, so that a rewritten file needs only a few.
-  const runs = useMemo(() => hunks.match(/([-+ @\\])[^\n]*\n(?:\1[^\n]*\n)*/g)?.map(showRun), [hunks]);
-  return html`<pre class="file-text text-changes" tabindex="0" role="group" aria-label="Changes">${runs}</pre>`;
+  return html`<${LongText} text=${hunks} label="Changes" className="text-changes" format=${showRuns} />`;
+}
+
+/** @param {{text: string, label: string, className?: string, format?: (text: string) => unknown}} props */
+function LongText({ text, label, className = '', format }) {
+  const [extended, setExtended] = useState({ text, portions: 1 });
+  const portions = extended.text === text ? extended.portions : 1;
+  const end = useMemo(() => endOfPortions(text, portions), [text, portions]);
+  const shown = useMemo(() => (format ? format(text.slice(0, end)) : text.slice(0, end)), [text, end, format]);
+  return html`
+    <pre class="file-text ${className}" tabindex="0" role="group" aria-label=${label}>${shown}</pre>
+    ${end < text.length &&
+    html`<p class="file-more muted">
+      The first ${Math.max(1, Math.floor((100 * end) / text.length))}% are shown.
+      <button type="button" onClick=${() => setExtended({ text, portions: 2 * portions })}>Show more</button>
+    </p>`}
+  `;
+}
+
+/**
+ * Returns where the first portions of a text end: after a number of lines, or of characters if that comes first.
+ *
+ * @param {string} text
+ * @param {number} portions
+ */
+function endOfPortions(text, portions) {
+  const limit = portions * PORTION_CHARACTERS;
+  let end = 0;
+  for (let lines = 0; lines < portions * PORTION_LINES && end < Math.min(limit, text.length); lines++) {
+    end = text.indexOf('\n', end) + 1 || text.length;
+  }
+  return Math.min(end, limit);
+}
+
+/**
+ * Neighbouring lines with the same sign share an element, so that a rewritten file needs only a few.
+ *
+ * @param {string} hunks
+ */
+function showRuns(hunks) {
+  return hunks.match(/([-+ @\\])[^\n]*(?:\n\1[^\n]*)*\n?/g)?.map(showRun);
 }
 
 /** @param {string} lines */
