@@ -24,6 +24,7 @@ import archives
 import artifacts
 import fleet
 import folders
+import history_and_links
 import models
 import working_copies
 from bson import json_util  # type: ignore[import-not-found]
@@ -130,6 +131,7 @@ def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list
     reads += models.rest_reads() if release.has_successions else []
     reads += folders.rest_reads() if release.has_startup_checks else []
     reads += working_copies.rest_reads() if release.has_listings else []
+    reads += history_and_links.rest_reads() if release.has_history else []
     for caller, path in reads:
         add(caller, "GET", path, without=("outdated", "unsearched"))
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
@@ -163,7 +165,7 @@ def copy_state(output: Path) -> None:
     files, modified, attributes = {}, {}, {}
     for path in sorted(peers.rglob("*")):
         name, status = path.relative_to(peers), path.lstat()
-        if transient(peers, list(name.parts)):
+        if transient(peers, list(name.parts)) and not path.match("store/history/*/log"):
             continue
         entry: dict[str, object] = {"mode": stat.filemode(status.st_mode)}
         if path.is_symlink():
@@ -217,10 +219,13 @@ def main() -> None:
     (output / "help.jsonl").write_text(release.run("ann", "help", "--json"))
     peers = ["ann", "bob"]
     with release.tracker() as url:
-        secrets = {}
+        secrets: dict[str, object] = {}
         if release.has_listings:
             secrets = working_copies.use_agents(release, url)
             peers += working_copies.PEERS
+        if release.has_history:
+            secrets |= history_and_links.use_agents(release, url)
+            peers += history_and_links.PEERS
         if release.has_startup_checks:
             folders.use_agents(release, url)
             peers += folders.PEERS
@@ -248,6 +253,7 @@ def main() -> None:
         write_json(output / "exchanges.json", record_exchanges(release, url, tokens))
         if release.has_artifacts:
             outputs = artifacts.record_outputs(release) + (fleet.record_outputs(release) if release.has_readers else [])
+            outputs += history_and_links.record_outputs(release) if release.has_history else []
             write_json(output / "outputs.json", outputs)
     shutil.rmtree(WORK)
 

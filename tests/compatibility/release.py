@@ -11,6 +11,7 @@ import time
 import urllib.request
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from http.client import HTTPResponse
 from pathlib import Path
 
 TIMEOUT_SECONDS = 150
@@ -28,12 +29,17 @@ def wait_until(what: str, condition: Callable[[], object]) -> None:
         time.sleep(0.05)
 
 
-def fetch(url: str, token: str | None = None) -> bytes:
-    """Reads a loopback URL, whatever proxy the environment names."""
-    request = urllib.request.Request(url, headers={"Authorization": f"Bearer {token}"} if token else {})
+def send(request: urllib.request.Request) -> HTTPResponse:
+    """Sends a request to a loopback URL, whatever proxy the environment names."""
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    with opener.open(request, timeout=TIMEOUT_SECONDS) as response:
-        return bytes(response.read())
+    response: HTTPResponse = opener.open(request, timeout=TIMEOUT_SECONDS)
+    return response
+
+
+def fetch(url: str, token: str | None = None) -> bytes:
+    request = urllib.request.Request(url, headers={"Authorization": f"Bearer {token}"} if token else {})
+    with send(request) as response:
+        return response.read()
 
 
 class Release:
@@ -56,6 +62,7 @@ class Release:
         self.has_listings = "/api/v1/listings/" in contract  # and working copies, watches and partial subscriptions
         commands = checkout / "docs/reference/commands.md"
         self.has_startup_checks = commands.exists() and "--startup-check" in commands.read_text()
+        self.has_history = (checkout / "docs/reference/history.md").exists()  # and stored links, uploads and spares
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("FILESWARM_")}
         java = {name: value for name, value in os.environ.items() if name.startswith("FILESWARM_JAVA_")}
         self.environment = inherited | java | {"FILESWARM_NO_BUILD": "1", "FILESWARM_NO_TRAIN": "1", "no_proxy": "*"}

@@ -56,8 +56,11 @@ def await_listed(release: Release, name: str) -> None:
 
 
 def make_link(release: Release, gateway_url: str) -> str:
-    """Returns the link's path. `link` allows only a year, so the link is signed again to outlast the tests."""
-    url = json.loads(release.run("abe", "link", "abe/paper:v1/figures", "--json").splitlines()[-1])["url"]
+    """Returns the link's path. `link` allows only a year, so a signed link is signed again to outlast the tests."""
+    output = release.run("abe", "link", "abe/paper:v1/figures", "--expires", "365d", "--json")
+    url: str = json.loads(output.splitlines()[-1])["url"]
+    if release.has_history:  # the link is stored, and the tests move its expiry
+        return url.removeprefix(gateway_url.rstrip("/"))
     grant, scope = url.partition("/links/")[2].split("/", 1)
     token = release.run("abe", "gateway", "--print-token").strip()
     digest = hmac.digest(token.encode(), f"fileswarm-link/1\n{LINK_EXPIRY}\n{scope.rstrip('/')}".encode(), "sha256")
@@ -68,7 +71,7 @@ def make_link(release: Release, gateway_url: str) -> str:
     return path
 
 
-def use_agents(release: Release, url: str) -> dict[str, str]:
+def use_agents(release: Release, url: str) -> dict[str, object]:
     """Returns the entries for secrets.json."""
     for peer in PEERS:
         release.join(peer, url)

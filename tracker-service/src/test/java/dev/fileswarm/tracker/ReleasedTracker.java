@@ -36,7 +36,8 @@ public enum ReleasedTracker {
     FOURTH("5ba8e579"),
     FIFTH("0fa25e44"),
     SIXTH("0f416fab"),
-    SEVENTH("f0529e2b");
+    SEVENTH("f0529e2b"),
+    EIGHTH("f8b64eb8");
 
     private final String commit;
 

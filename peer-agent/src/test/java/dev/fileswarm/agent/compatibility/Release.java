@@ -18,7 +18,8 @@ enum Release {
     FOURTH("5ba8e579"),
     FIFTH("0fa25e44"),
     SIXTH("0f416fab"),
-    SEVENTH("f0529e2b");
+    SEVENTH("f0529e2b"),
+    EIGHTH("f8b64eb8");
 
     /** Each test restores hundreds of files, so the archives stay open. */
     private static final Map<Release, ZipFile> OPEN_PEERS = new ConcurrentHashMap<>();

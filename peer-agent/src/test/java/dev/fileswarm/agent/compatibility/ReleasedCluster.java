@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import mockwebserver3.MockResponse;
@@ -44,6 +46,8 @@ final class ReleasedCluster {
     private static final String REPLAYED =
             "/api/v1/(artifacts|archives|rollouts|assignments|invitations|audit)[^?]*|/api/v1/mirror-records.*"
                     + "|/api/v1/peers/[^/]+/successions";
+
+    private static final Pattern VERSION_PATH = Pattern.compile("(/api/v1/artifacts/.+/versions)/(\\d+)");
 
     private final Path folder;
     private final FakeTracker tracker;
@@ -96,8 +100,21 @@ final class ReleasedCluster {
                 return new MockResponse.Builder().code(204).build();
             if (!request.getMethod().equals("GET")) return null;
             JsonNode answer = answerTo(url);
-            return answer == null ? null : FakeTracker.json(200, "application/json", answer);
+            if (answer != null) return FakeTracker.json(200, "application/json", answer);
+            return isRemovedVersion(url.encodedPath())
+                    ? FakeTracker.problem(404, "version-not-found", "no such version")
+                    : null;
         });
+    }
+
+    /** Whether a path names a version that the recorded list of its artifact lacks. */
+    private boolean isRemovedVersion(String path) {
+        Matcher version = VERSION_PATH.matcher(path);
+        JsonNode list = version.matches() ? answers.get(version.group(1)) : null;
+        return list != null
+                && list.required("items")
+                        .valueStream()
+                        .noneMatch(item -> join(item, "number").equals(version.group(2)));
     }
 
     private @Nullable JsonNode answerTo(HttpUrl url) {

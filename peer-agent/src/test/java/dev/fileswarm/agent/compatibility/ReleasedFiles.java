@@ -1,16 +1,20 @@
 package dev.fileswarm.agent.compatibility;
 
+import dev.fileswarm.agent.content.store.BootId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.h2.mvstore.MVMap;
@@ -19,10 +23,15 @@ import org.h2.mvstore.type.ByteArrayDataType;
 import org.h2.mvstore.type.DataType;
 import org.h2.mvstore.type.StringDataType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Restores the peers' recorded files as if the release had written them in another folder. It works on the raw bytes, so that nothing
  * passes through today's codecs before the agent reads it.
+ *
+ * <p>Links expire, history is thinned out, and an unfinished upload lasts for a day and one boot. Their clocks are therefore set as if the
+ * recording had just ended on this machine.
  */
 final class ReleasedFiles {
     /** An entry of a tree's table of file identities: size, mtime, ctime and inode. */
@@ -34,6 +43,7 @@ final class ReleasedFiles {
     private final Release release;
     private final Path folder;
     private final JsonNode recording;
+    private final Duration age;
 
     /** By recorded inode. */
     private final Map<Long, Restored> restored = new HashMap<>();
@@ -44,6 +54,8 @@ final class ReleasedFiles {
         this.release = release;
         this.folder = folder;
         this.recording = release.read("recording.json");
+        this.age =
+                Duration.between(Instant.parse(recording.required("recordedAt").asString()), Instant.now());
     }
 
     static void restore(Release release, Path folder, Set<String> peers) throws IOException {
@@ -67,6 +79,7 @@ final class ReleasedFiles {
             restoreFile(name, attributes.path(name), files.get(name).asLong());
         for (String name : names) {
             if (name.endsWith("identities")) translateIdentities(folder.resolve(name));
+            undoAging(name);
         }
     }
 
@@ -107,6 +120,40 @@ final class ReleasedFiles {
             }
         }
         Files.write(table, entries.array());
+    }
+
+    private void undoAging(String name) throws IOException {
+        Path file = folder.resolve(name);
+        if (name.matches(".*/store/links/[^/]+\\.json")) {
+            edit(file, link -> {
+                Instant expiry = Instant.parse(link.required("expires").asString());
+                link.put("expires", expiry.plusSeconds(age.toSeconds()).toString());
+            });
+        } else if (name.endsWith("/store/history/clock.json")) {
+            edit(
+                    file,
+                    clock -> clock.put(
+                            "systemMillis", clock.required("systemMillis").asLong() + age.toMillis()));
+        } else if (name.matches(".*/\\.uploads\\.\\w+\\.part/\\w+\\.json")) {
+            String boot = BootId.current();
+            edit(
+                    file,
+                    upload -> upload.put(
+                            "boot",
+                            boot.isEmpty()
+                                    ? "process " + ProcessHandle.current().pid()
+                                    : boot));
+        } else if (name.matches(".*/\\.uploads\\.\\w+\\.part/\\w+")) {
+            Files.setLastModifiedTime(
+                    file,
+                    FileTime.from(Files.getLastModifiedTime(file).toInstant().plus(age)));
+        }
+    }
+
+    private static void edit(Path file, Consumer<ObjectNode> change) throws IOException {
+        ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(file);
+        change.accept(json);
+        Files.writeString(file, json.toString());
     }
 
     private String relocate(String text) {

@@ -43,7 +43,7 @@ class ReleasedOutputTest {
 
     @Test
     void every_released_line_is_still_printed() throws Exception {
-        ReleasedCluster cluster = new ReleasedCluster(release, folder, "dora", "finn", "hana");
+        ReleasedCluster cluster = new ReleasedCluster(release, folder, "dora", "finn", "hana", "edda");
         try {
             cluster.startAgent("dora");
             cluster.startAgent("finn");
@@ -51,7 +51,9 @@ class ReleasedOutputTest {
             cluster.awaitSubscriptions("finn");
             JsonNode outputs = release.read("outputs.json");
             assertThat(outputs).isNotEmpty();
-            if (outputs.valueStream().anyMatch(output -> peerOf(output).equals("hana"))) cluster.startAgent("hana");
+            for (String peer : List.of("hana", "edda")) {
+                if (outputs.valueStream().anyMatch(output -> peerOf(output).equals(peer))) cluster.startAgent(peer);
+            }
 
             SoftAssertions.assertSoftly(softly -> outputs.forEach(output -> compare(cluster, output, softly)));
         } finally {
