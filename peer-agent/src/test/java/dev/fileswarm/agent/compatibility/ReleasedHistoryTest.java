@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.CommandLineRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +43,7 @@ class ReleasedHistoryTest {
     }
 
     @Test
-    void a_pruned_version_is_listed_and_restored_with_its_deleted_files() {
+    void a_pruned_version_is_listed_and_restored_with_its_deleted_files() throws IOException {
         cluster.startAgent("edda");
 
         assertThat(fields(cluster.run("edda", "versions", "edda/report/salaries"), "revision", "version", "change"))
@@ -53,6 +54,10 @@ class ReleasedHistoryTest {
         for (String name :
                 List.of("draft", "summary", "figures/plot", "figures/legend", "salaries", "interviews/first"))
             assertThat(folder.resolve("edda/first").resolve(name)).hasContent(name + " 1");
+        assertThat(Files.getPosixFilePermissions(folder.resolve("edda/first/salaries")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(folder.resolve("edda/first/interviews")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test
