@@ -383,10 +383,13 @@ paths:
       security: []
       parameters:
         - $ref: "#/components/parameters/Tus-Resumable"
+        - $ref: "#/components/parameters/Fileswarm-Instance"
+        - $ref: "#/components/parameters/Fileswarm-Compare"
       responses:
         "200": { $ref: "#/components/responses/Offset" }
         "403": { $ref: "#/components/responses/InvalidLink" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
         "410": { $ref: "#/components/responses/ExpiredLink" }
         "412": { $ref: "#/components/responses/OtherTusVersion" }
         default: { $ref: "#/components/responses/Error" }
@@ -399,6 +402,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Tus-Resumable"
         - $ref: "#/components/parameters/Upload-Offset"
+        - $ref: "#/components/parameters/Fileswarm-Instance"
       requestBody: { $ref: "#/components/requestBodies/Bytes" }
       responses:
         "204": { $ref: "#/components/responses/Offset" }
@@ -421,6 +425,7 @@ paths:
       security: []
       parameters:
         - $ref: "#/components/parameters/Tus-Resumable"
+        - $ref: "#/components/parameters/Fileswarm-Instance"
       responses:
         "204": { $ref: "#/components/responses/Discarded" }
         "403": { $ref: "#/components/responses/InvalidLink" }
@@ -542,6 +547,16 @@ components:
       required: true
       description: The number of bytes that the gateway has.
       schema: { type: integer, format: int64, minimum: 0 }
+    Fileswarm-Instance:
+      name: Fileswarm-Instance
+      in: header
+      description: The value from the upload's creation. The request gets 409 if the upload has been discarded and created again.
+      schema: { type: string }
+    Fileswarm-Compare:
+      name: Fileswarm-Compare
+      in: header
+      description: A block and its SHA-256 in hex, as in `0-8388608 SHA256`. Blocks have 8 MiB, and the last ends at the upload's offset.
+      schema: { type: string }
 
   requestBodies:
     File:
@@ -595,6 +610,8 @@ components:
       headers:
         Location: { schema: { type: string, format: uri-reference }, description: Where a tus client continues. }
         Upload-Offset: { schema: { type: integer, format: int64 }, description: The bytes that a tus client has sent. }
+        Fileswarm-Resumed: { schema: { type: boolean }, description: "Whether the upload had bytes or had finished, so that the body was not stored." }
+        Fileswarm-Instance: { schema: { type: string }, description: Tells the upload from a discarded one at the same location. }
       content: { text/plain: {}, text/html: {} }
     TusOptions:
       description: What the gateway supports.
@@ -608,6 +625,8 @@ components:
         Tus-Resumable: { required: true, schema: { type: string } }
         Upload-Offset: { required: true, schema: { type: integer, format: int64 } }
         Upload-Length: { schema: { type: integer, format: int64 }, description: Only for HEAD. }
+        Upload-Metadata: { schema: { type: string }, description: Only for HEAD. It repeats that of the creation. }
+        Fileswarm-Equal: { schema: { type: boolean }, description: "Whether the compared block is equal, and a finished file is still in place." }
     Discarded:
       description: The bytes are deleted.
     Error:

@@ -6,13 +6,17 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A guest drops a folder into a browser, and the agent is killed half-way. {@code -Dupload.mib} sets the folder's size. */
+/** A guest sends files from a browser, and is interrupted. {@code -Dupload.mib} sets the size of the dropped folder. */
 @ExtendWith(SharedTracker.class)
 @Tag("slow")
 class GuestUploadTest {
@@ -32,9 +36,24 @@ class GuestUploadTest {
         window.release = () => send.call(this, body);
         document.body.id = 'half-way';
       } else {
-        window.sent += body.size;
+        window.sent += body?.size ?? 0;
         send.call(this, body);
       }
+    };""";
+
+    /** Counts the bytes of all requests. Unless the argument is negative, the connection is lost after so many bytes of a body. */
+    private static final String CUT = """
+    let cut = arguments[0];
+    const { send } = XMLHttpRequest.prototype;
+    window.sent = 0;
+    XMLHttpRequest.prototype.send = function (body) {
+      if (window.isOffline) return void setTimeout(() => this.dispatchEvent(new ProgressEvent('loadend')));
+      if (cut >= 0 && body?.size > 0) {
+        [body, cut, window.isOffline] = [body.slice(0, cut), -1, true];
+        Object.defineProperty(this, 'status', { value: 0 });
+      }
+      window.sent += body?.size ?? 0;
+      send.call(this, body);
     };""";
 
     @Test
@@ -46,12 +65,7 @@ class GuestUploadTest {
             Path photos = fill(network.folder("photos"));
             Path incoming = network.folder("incoming");
             Running agent = network.peerProcess("up-anna");
-            URI link = URI.create(network.home("up-anna")
-                    .run("link", "--upload", incoming.toString(), "--start-gateway")
-                    .expect(0)
-                    .out()
-                    .strip());
-            String url = "http://127.0.0.1:" + link.getPort() + link.getRawPath();
+            String url = link(network, "up-anna", incoming, "10GiB");
             browser.open(url);
             browser.run(OBSERVE, (long) MIB << 19);
 
@@ -79,6 +93,86 @@ class GuestUploadTest {
                     url,
                     incoming);
         }
+    }
+
+    @Test
+    void arrived_means_that_the_chosen_bytes_are_in_the_folder(Tracker tracker, @TempDir Path folder) throws Exception {
+        Browser.require();
+        try (Network network = Network.join(tracker, folder);
+                Browser browser = Browser.start(folder.resolve("browser"))) {
+            Path incoming = network.folder("incoming");
+            network.peer("up-ben");
+            browser.open(link(network, "up-ben", incoming, "1GiB"));
+
+            // Different files have one name, size and time. The sizes surround the limits of SHA-256's padding.
+            List<Integer> sizes = List.of(55, 56, 64, 300_000);
+            List<Path> twins = new ArrayList<>();
+            for (int size : sizes)
+                twins.addAll(List.of(twin(folder, "a/" + size, size, 0), twin(folder, "b/" + size, size, size - 1)));
+            for (int round = 0; round < 2; round++) {
+                choose(browser, -1, twins.toArray(Path[]::new));
+                browser.await("#summary", "All 8 have arrived");
+                assertThat(incoming.toFile().list((_, name) -> !name.startsWith(".")))
+                        .hasSize(8);
+            }
+            for (int size : sizes)
+                assertThat(Files.mismatch(incoming.resolve("" + size), incoming.resolve(size + " (2)")))
+                        .isZero();
+
+            // A file is edited between an interruption and a reload.
+            Path film = twin(folder, "film", 10 << 20, 0);
+            choose(browser, 9 << 20, film);
+            browser.await("#detail", "The connection is lost");
+            twin(folder, "film", 10 << 20, (8 << 20) + 1);
+            choose(browser, 9 << 20, film);
+            browser.await("#detail", "The connection is lost");
+            choose(browser, -1, film);
+            browser.await("#summary", "Your file has arrived");
+            assertThat(browser.run("return window.sent")).isEqualTo(1L << 20);
+            assertThat(Files.mismatch(incoming.resolve("film"), film)).isEqualTo(-1);
+
+            // The last answer is lost.
+            Path note = twin(folder, "note", 10, 0);
+            choose(browser, 10, note);
+            browser.await("#detail", "The connection is lost");
+            browser.run("window.isOffline = false");
+            browser.await("#summary", "Your file has arrived");
+            assertThat(incoming.resolve("note (2)")).doesNotExist();
+
+            // The owner has taken the file away.
+            Files.delete(incoming.resolve("note"));
+            choose(browser, -1, note);
+            browser.await("#summary", "Your file has arrived");
+            assertThat(incoming.resolve("note")).hasSameBinaryContentAs(note);
+        }
+    }
+
+    private static String link(Network network, String machine, Path incoming, String maxSize) throws Exception {
+        URI link = URI.create(network.home(machine)
+                .run("link", "--upload", incoming.toString(), "--max-size", maxSize, "--start-gateway")
+                .expect(0)
+                .out()
+                .strip());
+        return "http://127.0.0.1:" + link.getPort() + link.getRawPath();
+    }
+
+    /** Reloads the page, and chooses files. See {@link #CUT}. */
+    private static void choose(Browser browser, long cutBytes, Path... files) {
+        browser.reload();
+        browser.run(CUT, cutBytes);
+        browser.await("input[name=file]")
+                .sendKeys(String.join(
+                        "\n", Arrays.stream(files).map(Path::toString).toList()));
+    }
+
+    /** Writes a file that differs from the others of its size only in the position of one byte. */
+    private static Path twin(Path folder, String path, int size, int marked) throws IOException {
+        byte[] bytes = new byte[size];
+        new Random(1).nextBytes(bytes);
+        bytes[marked]++;
+        Path file = folder.resolve(path);
+        Files.createDirectories(file.getParent());
+        return Files.setLastModifiedTime(Files.write(file, bytes), FileTime.fromMillis(1_000_000_000_000L));
     }
 
     private static void shell(Path in, String script, Object first, Object second) throws Exception {

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -266,7 +267,7 @@ class GatewayUploadsTest {
 
     /** Leaves what a killed agent does after each step. */
     @ParameterizedTest
-    @ValueSource(strings = {"created", "half", "written", "linked", "answered", "rebooted"})
+    @ValueSource(strings = {"created", "half", "written", "linked", "answered", "rebooted", "upgraded"})
     void it_resumes_to_exactly_one_file(String step) throws Exception {
         String upload = link + header(create("a", 4, step.equals("answered") ? "text" : "te"), "Location");
         Path part = folder.resolve(files().getFirst());
@@ -277,17 +278,95 @@ class GatewayUploadsTest {
         if (step.equals("linked")) Files.createLink(folder.resolve("a"), part);
         if (step.equals("rebooted"))
             Files.writeString(record, Files.readString(record).replace("\"boot\":\"", "\"boot\":\"0"));
+        if (step.equals("upgraded"))
+            Files.writeString(record, Files.readString(record).replaceFirst(",\"creation\":.*", "}"));
         restart();
 
         String offset = header(create("a", 4, ""), "Upload-Offset");
         assertThat(offset)
-                .isEqualTo(Map.of("created", "0", "rebooted", "0", "half", "2").getOrDefault(step, "4"))
+                .isEqualTo(Map.of("created", "0", "rebooted", "0", "half", "2", "upgraded", "2")
+                        .getOrDefault(step, "4"))
                 .isEqualTo(header(tus("HEAD", upload, ""), "Upload-Offset"));
         assertThat(tus("PATCH", upload, "", "Upload-Offset", "1").statusCode()).isEqualTo(409);
         assertThat(tus("PATCH", upload, "text".substring(Integer.parseInt(offset)), "Upload-Offset", offset)
                         .statusCode())
                 .isEqualTo(204);
         assertThat(files()).containsExactly("a");
+        assertThat(folder.resolve("a")).hasContent("text");
+        assertThat(holds(upload, "text")).isTrue();
+    }
+
+    private HttpResponse<String> compare(String upload, int start, String text) throws Exception {
+        return tus(
+                "HEAD",
+                upload,
+                "",
+                "Fileswarm-Compare",
+                start + "-" + (start + text.length()) + " " + Digest.sha256(text));
+    }
+
+    private boolean holds(String upload, String text) throws Exception {
+        return header(compare(upload, 0, text), "Fileswarm-Equal").equals("true");
+    }
+
+    @Test
+    void a_client_learns_whether_an_upload_holds_its_bytes() throws Exception {
+        put("a", "took");
+        HttpResponse<String> created = create("a", 4, "te");
+        String upload = link + header(created, "Location");
+        assertThat(header(created, "Fileswarm-Resumed")).isEqualTo("false");
+        assertThat(header(create("a", 4, "ne"), "Fileswarm-Resumed")).isEqualTo("true");
+        assertThat(List.of(holds(upload, "te"), holds(upload, "ne"))).containsExactly(true, false);
+
+        tus("PATCH", upload, "xt", "Upload-Offset", "2");
+        restart();
+        assertThat(header(create("a", 4, "next"), "Fileswarm-Resumed")).isEqualTo("true");
+        assertThat(List.of(holds(upload, "text"), holds(upload, "took"))).containsExactly(true, false);
+        assertThat(List.of(
+                        compare(upload, 0, "t").statusCode(),
+                        compare(upload, 3, "t").statusCode()))
+                .as("guesses of single bytes")
+                .containsExactly(409, 400);
+
+        Files.writeString(folder.resolve("a (2)"), "text, edited");
+        assertThat(holds(upload, "text")).isFalse();
+        Files.delete(folder.resolve("a (2)"));
+        assertThat(holds(upload, "text")).isFalse();
+    }
+
+    @Test
+    void a_client_cannot_continue_the_upload_that_has_replaced_its_own() throws Exception {
+        HttpResponse<String> first = create("a", 4, "te");
+        String upload = link + header(first, "Location");
+        tus("DELETE", upload, "");
+        HttpResponse<String> second = create("a", 4, "so");
+        restart();
+
+        tus(
+                "PATCH",
+                upload,
+                "xt",
+                "Upload-Offset",
+                "2",
+                "Fileswarm-Instance",
+                "" + header(first, "Fileswarm-Instance"));
+        tus(
+                "PATCH",
+                upload,
+                "ng",
+                "Upload-Offset",
+                "2",
+                "Fileswarm-Instance",
+                "" + header(second, "Fileswarm-Instance"));
+        assertThat(folder.resolve("a")).hasContent("song");
+    }
+
+    @Test
+    void a_hard_link_from_a_backup_does_not_count_as_arrival() throws Exception {
+        String upload = link + header(create("a", 4, "te"), "Location");
+        Files.createLink(folder.resolveSibling("backup"), folder.resolve(files().getFirst()));
+
+        tus("PATCH", upload, "xt", "Upload-Offset", "2");
         assertThat(folder.resolve("a")).hasContent("text");
     }
 

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.http.upload;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.gateway.http.Refusal;
 import dev.fileswarm.agent.service.gateway.LinkRequest;
 import java.io.IOException;
@@ -9,21 +10,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 
 /** What a link has taken, and has promised to unfinished uploads. Thread-safe. */
 final class Allowance {
     private static final Logger log = LoggerFactory.getLogger(Allowance.class);
-    private static final Pattern RECEIPT = Pattern.compile("([0-9a-f]+) ([0-9]{1,18});");
+
+    /** A key, a size, and the details as JSON in Base64. Release 0.8 reads up to the semicolon. */
+    private static final Pattern RECEIPT = Pattern.compile("([0-9a-f]+) ([0-9]{1,18});(\\S*)");
 
     private final LinkRequest.Upload limits;
     private final Path receipts;
@@ -33,7 +37,7 @@ final class Allowance {
     private final Map<String, Long> sizes = new HashMap<>();
 
     @GuardedBy("this")
-    private final Set<String> finished = new HashSet<>();
+    private final Map<String, Receipt> finished = new HashMap<>();
 
     @GuardedBy("this")
     private long usedBytes;
@@ -44,9 +48,26 @@ final class Allowance {
         if (!Files.exists(receipts)) return;
         for (Matcher receipt = RECEIPT.matcher(Files.readString(receipts, StandardCharsets.ISO_8859_1));
                 receipt.find(); ) {
-            count(receipt.group(1), Long.parseLong(receipt.group(2)));
-            finished.add(receipt.group(1));
+            long length = Long.parseLong(receipt.group(2));
+            count(receipt.group(1), length);
+            finished.put(receipt.group(1), new Receipt(length, decode(receipt.group(3))));
         }
+    }
+
+    private static Receipt.@Nullable Details decode(String text) {
+        if (text.isEmpty()) return null;
+        try {
+            return StoredJson.parse(
+                    new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8), Receipt.Details.class);
+        } catch (IllegalArgumentException | JacksonException e) {
+            return null; // a crash has cut the line short
+        }
+    }
+
+    private static String encode(Receipt.@Nullable Details details) {
+        return details == null
+                ? ""
+                : Base64.getEncoder().encodeToString(StoredJson.text(details).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Fails unless an upload may have this size. */
@@ -74,16 +95,16 @@ final class Allowance {
     }
 
     synchronized void release(String key) {
-        if (!finished.contains(key)) usedBytes -= Objects.requireNonNullElse(sizes.remove(key), 0L);
+        if (!finished.containsKey(key)) usedBytes -= Objects.requireNonNullElse(sizes.remove(key), 0L);
     }
 
     /** The receipt is not synced. Losing it at worst lets one more file in. */
-    synchronized void finish(String key) {
-        finished.add(key);
+    synchronized void finish(String key, Receipt receipt) {
+        finished.put(key, receipt);
         try {
             Files.writeString(
                     receipts,
-                    "\n" + key + " " + sizes.get(key) + ";",
+                    "\n" + key + " " + receipt.length() + ";" + encode(receipt.details()),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
@@ -91,7 +112,7 @@ final class Allowance {
         }
     }
 
-    synchronized Optional<Long> sizeOfFinished(String key) {
-        return Optional.ofNullable(sizes.get(key)).filter(_ -> finished.contains(key));
+    synchronized Optional<Receipt> receipt(String key) {
+        return Optional.ofNullable(finished.get(key));
     }
 }

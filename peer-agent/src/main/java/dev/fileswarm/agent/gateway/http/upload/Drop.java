@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The uploads of one link. A part's lock is taken before this one. Thread-safe. */
 final class Drop {
@@ -81,20 +82,21 @@ final class Drop {
 
     /** Starts an upload that ends with its request. */
     Part begin(GuestPath path, long length) throws Refusal, IOException {
-        return begin(Digest.sha256(UUID.randomUUID().toString()).toString(), path, length)
+        return begin(Digest.sha256(UUID.randomUUID().toString()).toString(), path, length, null)
                 .orElseThrow();
     }
 
-    /** Starts an upload, or finds the one with this key. Empty if that has finished. */
-    synchronized Optional<Part> begin(String key, GuestPath path, long length) throws Refusal, IOException {
+    /** Starts an upload, or finds the one with this key. Empty if that has finished. Only an upload with a creation can be resumed. */
+    synchronized Optional<Part> begin(String key, GuestPath path, long length, @Nullable Creation creation)
+            throws Refusal, IOException {
         Optional<Part> known = find(key);
-        if (known.isPresent() || allowance.sizeOfFinished(key).isPresent()) return known;
+        if (known.isPresent() || allowance.receipt(key).isPresent()) return known;
         folder.locate(path.folders());
         allowance.reserve(key, Math.max(0, length));
         try {
             folder.requireRoom(Math.max(0, length));
             if (!hasPartsFolder()) Files.createDirectory(link.partsFolder(), Permissions.attribute(0700));
-            Part part = new Part(this, Files.createFile(link.partsFolder().resolve(key)), path, length);
+            Part part = Part.create(this, link.partsFolder().resolve(key), path, length, creation);
             parts.put(key, part);
             return Optional.of(part);
         } catch (Refusal | IOException e) {
@@ -122,11 +124,10 @@ final class Drop {
 
     private void restore(Path file) throws Refusal, IOException {
         Part part = Part.restore(this, file)
-                .filter(found -> allowance.sizeOfFinished(found.key()).isEmpty())
+                .filter(found -> allowance.receipt(found.key()).isEmpty())
                 .orElse(null);
         if (part == null) {
-            Files.deleteIfExists(Part.recordOf(file));
-            Files.delete(file);
+            Part.delete(file);
         } else {
             parts.put(part.key(), part);
             allowance.count(part.key(), part.length());

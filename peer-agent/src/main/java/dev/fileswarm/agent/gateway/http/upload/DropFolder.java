@@ -10,6 +10,7 @@ import dev.fileswarm.agent.sharing.link.LinkRecord;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,33 @@ record DropFolder(LinkRecord.Drop drop, UploadHost host, Consumer<String> proble
         for (Path changed = folder; changed != null && changed.startsWith(drop.folder()); changed = changed.getParent())
             PlainFiles.forceFolder(changed);
         return placed;
+    }
+
+    /** Finds the name that {@link #place} has given to a file. Its other hard links, such as a backup's, do not count. */
+    Optional<Path> findPlaced(Path finished, GuestPath path) throws Refusal, IOException {
+        if (path.name() == null) return Optional.empty();
+        Path folder = locate(path.folders());
+        for (int number = 1; ; number++) {
+            Path target = numbered(folder, path.name(), number);
+            if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) return Optional.empty();
+            if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS) && Files.isSameFile(target, finished))
+                return Optional.of(target);
+        }
+    }
+
+    /** Whether a finished upload is still where it was placed, with its length and with this block. */
+    boolean holds(Receipt receipt, Block block) throws Refusal {
+        block.requireWithin(receipt.length());
+        if (receipt.details() == null) return false;
+        Path placed = drop.folder().resolve(receipt.details().storedPath());
+        if (Files.isDirectory(placed, LinkOption.NOFOLLOW_LINKS)) return receipt.length() == 0;
+        try {
+            return Files.isRegularFile(placed, LinkOption.NOFOLLOW_LINKS)
+                    && Files.size(placed) == receipt.length()
+                    && block.isIn(placed);
+        } catch (IOException e) {
+            return false; // the owner has just moved or changed it, or has made it unreadable
+        }
     }
 
     /** Synchronized, because a rename, unlike a link, would replace what another upload has just placed. */

@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** One unfinished upload. No lock is held while a client is awaited, so a new connection takes over from a dead one. Thread-safe. */
 final class Part {
@@ -22,12 +24,14 @@ final class Part {
     private static final long ROOM_CHECK_BYTES = 1 << 20;
 
     /** Stored beside an upload that can be resumed. Its data is not synced, so that counts only until the machine's next boot. */
-    private record Resumable(String path, long length, String boot) {}
+    private record Resumable(
+            String path, long length, String boot, @Nullable Creation creation) {}
 
     private final Drop drop;
     private final Path file;
     private final GuestPath path;
     private final long length;
+    private final @Nullable Creation creation;
 
     @GuardedBy("this")
     private long offset;
@@ -35,27 +39,47 @@ final class Part {
     @GuardedBy("this")
     private boolean hasEnded;
 
-    Part(Drop drop, Path file, GuestPath path, long length) throws IOException {
+    @GuardedBy("this")
+    private boolean hasArrived;
+
+    private Part(Drop drop, Path file, GuestPath path, long length, @Nullable Creation creation) throws IOException {
         this.drop = drop;
         this.file = file;
         this.path = path;
         this.length = length;
+        this.creation = creation;
         this.offset = Files.size(file);
+    }
+
+    static Part create(Drop drop, Path file, GuestPath path, long length, @Nullable Creation creation)
+            throws IOException {
+        Files.createFile(file);
+        try {
+            if (creation != null)
+                Files.writeString(
+                        recordOf(file), StoredJson.text(new Resumable(path.text(), length, bootId(), creation)));
+            return new Part(drop, file, path, length, creation);
+        } catch (IOException e) {
+            delete(file);
+            throw e;
+        }
+    }
+
+    static void delete(Path file) throws IOException {
+        Files.deleteIfExists(recordOf(file));
+        Files.deleteIfExists(file);
     }
 
     /** Empty unless an earlier run has left this file to be resumed. */
     static Optional<Part> restore(Drop drop, Path file) throws Refusal, IOException {
         Resumable stored =
                 StoredJson.readIfIntact(recordOf(file), Resumable.class).orElse(null);
-        if (stored == null
-                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                || !(isPlaced(file) || bootId().equals(stored.boot()))) return Optional.empty();
-        return Optional.of(new Part(drop, file, GuestPath.parse(stored.path()), stored.length()));
-    }
-
-    synchronized void makeResumable() throws IOException {
-        if (!hasEnded && !Files.exists(recordOf(file)))
-            Files.writeString(recordOf(file), StoredJson.text(new Resumable(path.text(), length, bootId())));
+        if (stored == null || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) return Optional.empty();
+        GuestPath path = GuestPath.parse(stored.path());
+        if (!bootId().equals(stored.boot()) && findPlaced(drop, file, path).isEmpty()) return Optional.empty();
+        Creation creation = Objects.requireNonNullElse(
+                stored.creation(), Creation.ofEarlierRelease(file.getFileName().toString(), path));
+        return Optional.of(new Part(drop, file, path, stored.length(), creation));
     }
 
     private static String bootId() {
@@ -63,13 +87,15 @@ final class Part {
         return id.isEmpty() ? "process " + ProcessHandle.current().pid() : id;
     }
 
-    static Path recordOf(Path file) {
+    private static Path recordOf(Path file) {
         return file.resolveSibling(file.getFileName() + RECORD_SUFFIX);
     }
 
     /** An agent that was killed just after placing a file has left it with both names. */
-    private static boolean isPlaced(Path file) throws IOException {
-        return !Files.getAttribute(file, "unix:nlink").equals(1);
+    private static Optional<Path> findPlaced(Drop drop, Path file, GuestPath path) throws Refusal, IOException {
+        return Files.getAttribute(file, "unix:nlink").equals(1)
+                ? Optional.empty()
+                : drop.folder().findPlaced(file, path);
     }
 
     String key() {
@@ -78,6 +104,12 @@ final class Part {
 
     long length() {
         return length;
+    }
+
+    /** Null if the upload ends with its request. */
+    @Nullable
+    Creation creation() {
+        return creation;
     }
 
     synchronized long offset() {
@@ -109,8 +141,15 @@ final class Part {
         }
     }
 
-    SteadyFile open() throws IOException {
+    synchronized SteadyFile open() throws Refusal, IOException {
+        requireOffset(offset);
         return SteadyFile.openForWriting(file);
+    }
+
+    synchronized boolean holds(Block block) throws Refusal, IOException {
+        requireOffset(offset);
+        block.requireWithin(offset);
+        return block.isIn(file);
     }
 
     synchronized void write(SteadyFile out, ByteBuffer bytes, long at) throws Refusal, IOException {
@@ -139,18 +178,23 @@ final class Part {
 
     /** Places the file if it has all its bytes, and returns how many it has. So no client hears of the last byte before the file is durable. */
     synchronized long settle() throws Refusal, IOException {
-        if (drop.allowance().sizeOfFinished(key()).isPresent()) return offset;
+        if (hasArrived) return offset;
         drop.requireLive();
         requireOffset(offset);
         if (offset < length) return offset;
-        Path placed = null;
-        if (!isPlaced(file)) {
+        Path placed = findPlaced(drop, file, path).orElse(null);
+        if (placed == null) {
             SteadyFile.sync(file);
             placed = drop.folder().place(file, path);
         }
-        drop.allowance().finish(key());
+        String storedPath = drop.folder().drop().folder().relativize(placed).toString();
+        drop.allowance()
+                .finish(
+                        key(),
+                        new Receipt(offset, creation == null ? null : new Receipt.Details(creation, storedPath)));
+        hasArrived = true;
         discard();
-        if (placed != null) drop.arrived(placed);
+        drop.arrived(placed);
         return offset;
     }
 
@@ -159,8 +203,7 @@ final class Part {
         if (hasEnded) return;
         hasEnded = true;
         try {
-            Files.deleteIfExists(recordOf(file));
-            Files.deleteIfExists(file);
+            delete(file);
         } finally {
             drop.forget(this);
         }

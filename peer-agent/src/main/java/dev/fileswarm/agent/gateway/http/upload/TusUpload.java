@@ -12,10 +12,17 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One request of the tus protocol, version 1.0, with its extensions for creation and termination. */
+/**
+ * One request of the tus protocol, version 1.0, with its extensions for creation and termination.
+ *
+ * <p>A client that derives its id from a file's attributes may find the upload of another file. The headers that start with
+ * {@code Fileswarm-} let it prove that every byte is its own: it compares the bytes that it has not sent, and names the instance of
+ * the upload in each further request.
+ */
 record TusUpload(Exchange exchange, Drop drop) {
     private static final String VERSION = "1.0.0";
     private static final String BODY_TYPE = "application/offset+octet-stream";
+    private static final String INSTANCE = "Fileswarm-Instance";
 
     /** No guest's file can have this name. */
     private static final String FOLDER = ".tus";
@@ -55,11 +62,12 @@ record TusUpload(Exchange exchange, Drop drop) {
         String key = Digest.sha256(path.text() + "\n" + length + "\n"
                         + metadata("id").orElseGet(() -> UUID.randomUUID().toString()))
                 .toString();
-        Part part = drop.begin(key, path, length).orElse(null);
-        if (part != null) {
-            part.makeResumable();
-            if (hasData() && part.offset() == 0) part.receive(exchange.requestBody(), 0);
-        }
+        Creation creation = Creation.of(exchange.header("Upload-Metadata").orElse(""), path);
+        Part part = drop.begin(key, path, length, creation).orElse(null);
+        boolean isResumed = part == null || part.offset() > 0;
+        exchange.setHeader("Fileswarm-Resumed", Boolean.toString(isResumed));
+        exchange.setHeader(INSTANCE, creationOf(key, part).instance());
+        if (part != null && !isResumed && hasData()) part.receive(exchange.requestBody(), 0);
         // Relative, so that it holds both behind a proxy's prefix and without it.
         exchange.setHeader(
                 "Location", (exchange.hasTrailingSlash() ? "" : exchange.path().getLast() + "/") + FOLDER + "/" + key);
@@ -68,11 +76,12 @@ record TusUpload(Exchange exchange, Drop drop) {
 
     private void resume(String method, String key) throws Refusal, IOException {
         Part part = drop.find(key).orElse(null);
-        long length = part != null
-                ? part.length()
-                : drop.allowance().sizeOfFinished(key).orElseThrow(TusUpload::unknown);
+        long length = part != null ? part.length() : receipt(key).length();
+        String instance = creationOf(key, part).instance();
+        if (!exchange.header(INSTANCE).orElse(instance).equals(instance))
+            throw new Refusal(409, "another upload has replaced this one", "start it again, with a POST to the link");
         switch (method) {
-            case "HEAD" -> exchange.setHeader("Upload-Length", Long.toString(length));
+            case "HEAD" -> describe(key, part, length);
             case "PATCH" -> append(part, length);
             case "DELETE" -> {
                 if (part == null) throw new Refusal(409, "that file has arrived", "ask the link's owner to delete it");
@@ -83,6 +92,27 @@ record TusUpload(Exchange exchange, Drop drop) {
             default -> throw unknown();
         }
         report(method.equals("HEAD") ? 200 : 204, part == null ? length : part.settle());
+    }
+
+    private Receipt receipt(String key) throws Refusal {
+        return drop.allowance().receipt(key).orElseThrow(TusUpload::unknown);
+    }
+
+    private Creation creationOf(String key, @Nullable Part part) throws Refusal {
+        if (part != null) return Optional.ofNullable(part.creation()).orElseThrow(TusUpload::unknown);
+        Receipt.Details details = receipt(key).details();
+        return details == null ? new Creation(key, "") : details.creation();
+    }
+
+    private void describe(String key, @Nullable Part part, long length) throws Refusal, IOException {
+        exchange.setHeader("Upload-Length", Long.toString(length));
+        String metadata = creationOf(key, part).metadata();
+        if (!metadata.isEmpty()) exchange.setHeader("Upload-Metadata", metadata);
+        Optional<String> compared = exchange.header(Block.HEADER);
+        if (compared.isEmpty()) return;
+        Block block = Block.parse(compared.get());
+        boolean isEqual = part != null ? part.holds(block) : drop.folder().holds(receipt(key), block);
+        exchange.setHeader("Fileswarm-Equal", Boolean.toString(isEqual));
     }
 
     private void append(@Nullable Part part, long length) throws Refusal, IOException {

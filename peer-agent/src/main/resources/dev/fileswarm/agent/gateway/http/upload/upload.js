@@ -1,14 +1,26 @@
-// Sends a guest's files by tus, and resumes them after a lost connection.
+// Sends a guest's files by tus, and resumes them after a lost connection or a reload.
+//
+// The gateway finds an upload again by the file's path, size and time, which different files can share. So a file has arrived only
+// when the page has sent or compared each of its bytes. If the upload holds other bytes, the file takes the next number.
 
-/** @typedef {{path: string, file: File, sentBytes: number}} Item the path of an empty folder ends with a slash */
+/**
+ * @typedef {object} Item
+ * @property {string} path ends with a slash for an empty folder
+ * @property {File} file
+ * @property {number} number counts the uploads that have turned out to hold another file
+ * @property {string} instance the gateway's name for the upload that `ownBytes` refers to
+ * @property {number} ownBytes how much of that upload is known to equal the file
+ * @property {number} sentBytes what the progress bar shows
+ */
 
 const PARALLEL_FILES = 5;
 const SMALL_FILE_BYTES = 256 << 10;
 const CHUNK_BYTES = 64 << 20;
+const BLOCK_BYTES = 8 << 20; // the unit in which the gateway compares
 const RETRY_MILLIS = 2000;
 const STALL_MILLIS = 120_000;
 const REDRAW_MILLIS = 100;
-const BATCH_KEY = 'fileswarm-upload-batch';
+const BROWSER_ID_KEY = 'fileswarm-upload-batch';
 
 /** No connection, a stale offset, a busy gateway, or a proxy without its gateway. */
 const PASSING_STATUSES = [0, 409, 429, 502, 504];
@@ -18,7 +30,7 @@ const queue = [];
 /** @type {Item[]} */
 const failed = [];
 const totals = { files: 0, arrived: 0, hidden: 0, bytes: 0, sentBytes: 0, workers: 0, readers: 0, waiting: 0 };
-let batch = '';
+const browserId = loadBrowserId();
 let redraw = 0;
 
 /** An answer other than success. Status 0 means none. */
@@ -26,7 +38,8 @@ class Refusal extends Error {
   /** @param {XMLHttpRequest} answer */
   constructor(answer) {
     const isText = answer.getResponseHeader('Content-Type')?.startsWith('text/plain');
-    super(isText ? answer.responseText.trim().replace('\ntry: ', '; ') : `a proxy answered ${answer.status} ${answer.statusText}; tell the link's owner`);
+    const text = answer.responseText.trim().replace('\ntry: ', '; ') || answer.getResponseHeader('X-Error-Message');
+    super(isText && text ? text : `a proxy answered ${answer.status} ${answer.statusText}; tell the link's owner`);
     this.status = answer.status;
   }
 }
@@ -36,19 +49,77 @@ function element(id) {
   return /** @type {HTMLElement} */ (document.getElementById(id));
 }
 
-/**
- * The gateway knows a file again by its batch, which lasts through reloads until all its files have arrived.
- *
- * @param {boolean} isNew
- */
-function chooseBatch(isNew) {
-  batch = crypto.getRandomValues(new Uint32Array(4)).join('-');
+/** Keeps the uploads of different browsers apart. All tabs share the id, and it outlasts them. */
+function loadBrowserId() {
+  let id = crypto.getRandomValues(new Uint32Array(4)).join('-');
   try {
-    if (!isNew) batch = localStorage.getItem(BATCH_KEY) ?? batch;
-    localStorage.setItem(BATCH_KEY, batch);
+    id = localStorage.getItem(BROWSER_ID_KEY) ?? id;
+    localStorage.setItem(BROWSER_ID_KEY, id);
   } catch {
     // Without storage, only this page can resume.
   }
+  return id;
+}
+
+/** The first 32 bits of the fractions of the first primes' roots, from which SHA-256 takes its constants. */
+function rootFractions(/** @type {number} */ count, /** @type {(prime: number) => number} */ root) {
+  /** @type {number[]} */
+  const primes = [];
+  for (let number = 2; primes.length < count; number++) if (primes.every((prime) => number % prime > 0)) primes.push(number);
+  return Int32Array.from(primes, (prime) => (root(prime) % 1) * 2 ** 32);
+}
+
+/**
+ * Returns the SHA-256 of less than 512 MiB in hex. Browsers offer their own only over HTTPS.
+ *
+ * @param {Uint8Array} bytes
+ */
+function sha256(bytes) {
+  const padded = new Uint8Array((bytes.length + 72) & ~63);
+  const view = new DataView(padded.buffer);
+  padded.set(bytes);
+  padded[bytes.length] = 0x80;
+  view.setUint32(padded.length - 4, bytes.length * 8);
+  const state = rootFractions(8, Math.sqrt);
+  const constants = rootFractions(64, Math.cbrt);
+  const words = new Int32Array(64);
+  for (let at = 0; at < padded.length; at += 64) {
+    for (let i = 0; i < 16; i++) words[i] = view.getInt32(at + 4 * i);
+    compress(state, words, constants);
+  }
+  return Array.from(state, (word) => (word >>> 0).toString(16).padStart(8, '0')).join('');
+}
+
+/**
+ * @param {number} word
+ * @param {number} bits
+ */
+function rotate(word, bits) {
+  return (word >>> bits) | (word << (32 - bits));
+}
+
+/**
+ * The compression function of SHA-256, with the names of FIPS 180-4.
+ *
+ * @param {Int32Array} state
+ * @param {Int32Array} words the first 16 hold the input
+ * @param {Int32Array} constants
+ */
+function compress(state, words, constants) {
+  for (let i = 16; i < 64; i++) {
+    const x = words[i - 15];
+    const y = words[i - 2];
+    words[i] = words[i - 16] + (rotate(x, 7) ^ rotate(x, 18) ^ (x >>> 3)) + words[i - 7] + (rotate(y, 17) ^ rotate(y, 19) ^ (y >>> 10));
+  }
+  let a = state[0], b = state[1], c = state[2], d = state[3], e = state[4], f = state[5], g = state[6], h = state[7];
+  for (let i = 0; i < 64; i++) {
+    const t1 = (h + (rotate(e, 6) ^ rotate(e, 11) ^ rotate(e, 25)) + ((e & f) ^ (~e & g)) + constants[i] + words[i]) | 0;
+    const t2 = ((rotate(a, 2) ^ rotate(a, 13) ^ rotate(a, 22)) + ((a & b) ^ (a & c) ^ (b & c))) | 0;
+    h = g; g = f; f = e; e = (d + t1) | 0;
+    d = c; c = b; b = a; a = (t1 + t2) | 0;
+  }
+  state[0] += a; state[1] += b; state[2] += c; state[3] += d;
+  state[4] += e; state[5] += f; state[6] += g; state[7] += h;
 }
 
 /** @param {string} text */
@@ -60,8 +131,8 @@ function base64(text) {
  * @param {string} method
  * @param {string} url
  * @param {Record<string, string | number>} headers
- * @param {Blob} body
- * @param {(bytes: number) => void} onProgress
+ * @param {Blob} [body]
+ * @param {(bytes: number) => void} [onProgress]
  * @returns {Promise<XMLHttpRequest>}
  */
 function send(method, url, headers, body, onProgress) {
@@ -75,11 +146,11 @@ function send(method, url, headers, body, onProgress) {
     request.upload.onprogress = (event) => {
       clearTimeout(stall);
       stall = watch();
-      onProgress(event.loaded);
+      onProgress?.(event.loaded);
     };
     request.onloadend = () => {
       clearTimeout(stall);
-      if (request.status === 201 || request.status === 204) resolve(request);
+      if ([200, 201, 204].includes(request.status)) resolve(request);
       else reject(new Refusal(request));
     };
     request.send(body);
@@ -97,29 +168,80 @@ function setSent(item, bytes) {
 }
 
 /**
- * Creates or finds the upload, and sends what it lacks.
+ * @param {XMLHttpRequest} answer
+ * @param {string} name
+ */
+function header(answer, name) {
+  const value = answer.getResponseHeader(name);
+  if (value === null) throw new Error(`a proxy has removed the header ${name}; tell the link's owner`);
+  return value;
+}
+
+/**
+ * Records that the gateway has taken a request's body.
+ *
+ * @param {Item} item
+ * @param {number} end
+ * @param {XMLHttpRequest} answer
+ */
+function confirmSent(item, end, answer) {
+  if (Number(header(answer, 'Upload-Offset')) < end) throw new Error('the browser cannot read all of it');
+  item.ownBytes = end;
+  setSent(item, end);
+}
+
+/**
+ * Compares the bytes that the page has not sent. It compares at least one block, because the owner may have moved an arrived file.
+ *
+ * @param {Item} item
+ * @param {string} url
+ * @param {number} offset
+ */
+async function isOwnUpload(item, url, offset) {
+  let start = Math.max(0, Math.min(item.ownBytes, offset - 1));
+  start -= start % BLOCK_BYTES;
+  do {
+    const end = Math.min(start + BLOCK_BYTES, offset);
+    const hash = sha256(new Uint8Array(await item.file.slice(start, end).arrayBuffer()));
+    const answer = await send('HEAD', url, { 'Fileswarm-Instance': item.instance, 'Fileswarm-Compare': `${start}-${end} ${hash}` });
+    if (header(answer, 'Fileswarm-Equal') !== 'true') return false;
+    start = item.ownBytes = end;
+    setSent(item, end);
+  } while (start < offset);
+  return true;
+}
+
+/**
+ * Creates or finds the upload, and sends what it lacks. Returns false if that upload holds another file.
  *
  * @param {Item} item
  * @param {boolean} isRetry a refusal can be lost while a body is still being sent, so a retry asks without one
  */
 async function transfer(item, isRetry) {
-  const { path, file } = item;
-  const creation = { 'Upload-Length': file.size, 'Upload-Metadata': `filename ${base64(path)},id ${base64(`${batch} ${file.lastModified}`)}` };
-  let answer = await send('POST', './', creation, file.size > SMALL_FILE_BYTES || isRetry ? new Blob() : file, () => {});
-  const url = String(answer.getResponseHeader('Location'));
-  for (;;) {
-    const offset = Number(answer.getResponseHeader('Upload-Offset'));
-    setSent(item, offset);
-    if (offset === file.size) return;
-    answer = await send('PATCH', url, { 'Upload-Offset': offset }, file.slice(offset, offset + CHUNK_BYTES), (bytes) => setSent(item, offset + bytes));
+  const { path, file, number } = item;
+  const id = `${browserId} ${file.lastModified}${number > 0 ? ` ${number}` : ''}`;
+  const body = file.size > SMALL_FILE_BYTES || isRetry ? new Blob() : file;
+  const found = await send('POST', './', { 'Upload-Length': file.size, 'Upload-Metadata': `filename ${base64(path)},id ${base64(id)}` }, body);
+  const url = header(found, 'Location');
+  const instance = header(found, 'Fileswarm-Instance');
+  if (instance !== item.instance) Object.assign(item, { instance, ownBytes: 0 });
+  if (header(found, 'Fileswarm-Resumed') === 'false') confirmSent(item, body.size, found);
+  else if (!(await isOwnUpload(item, url, Number(header(found, 'Upload-Offset'))))) return false;
+  while (item.ownBytes < file.size) {
+    const offset = item.ownBytes;
+    const chunk = file.slice(offset, offset + CHUNK_BYTES);
+    const answer = await send('PATCH', url, { 'Fileswarm-Instance': instance, 'Upload-Offset': offset }, chunk, (bytes) => setSent(item, offset + bytes));
+    confirmSent(item, offset + chunk.size, answer);
   }
+  return true;
 }
 
 /** @param {Item} item */
 async function upload(item) {
   for (let isRetry = false; ; isRetry = true) {
     try {
-      return await transfer(item, isRetry);
+      while (!(await transfer(item, isRetry))) item.number++;
+      return;
     } catch (error) {
       if (!(error instanceof Refusal && PASSING_STATUSES.includes(error.status))) throw error;
     }
@@ -172,7 +294,7 @@ function add(path, file) {
   } else {
     totals.files++;
     totals.bytes += file.size;
-    enqueue({ path, file, sentBytes: 0 });
+    enqueue({ path, file, number: 0, instance: '', ownBytes: 0, sentBytes: 0 });
   }
   draw();
 }
@@ -234,11 +356,9 @@ function draw() {
     element('detail').textContent = details.filter(Boolean).join(' ');
     Object.assign(element('bar'), { max: totals.bytes || 1, value: totals.sentBytes, hidden: !isBusy() });
     element('retry').hidden = isBusy() || failed.length === 0;
-    if (!isBusy() && totals.arrived === totals.files) chooseBatch(true);
   }, REDRAW_MILLIS);
 }
 
-chooseBatch(false);
 element('hint').hidden = false;
 element('send').hidden = true;
 element('retry').onclick = () => {
