@@ -385,6 +385,7 @@ paths:
         - $ref: "#/components/parameters/Tus-Resumable"
         - $ref: "#/components/parameters/Fileswarm-Instance"
         - $ref: "#/components/parameters/Fileswarm-Compare"
+        - $ref: "#/components/parameters/Fileswarm-Paused"
       responses:
         "200": { $ref: "#/components/responses/Offset" }
         "403": { $ref: "#/components/responses/InvalidLink" }
@@ -557,6 +558,11 @@ components:
       in: header
       description: A block and its SHA-256 in hex, as in `0-8388608 SHA256`. Blocks have 8 MiB, and the last ends at the upload's offset.
       schema: { type: string }
+    Fileswarm-Paused:
+      name: Fileswarm-Paused
+      in: header
+      description: Until its next PATCH, the upload is deleted as soon as another one needs its room.
+      schema: { type: boolean }
 
   requestBodies:
     File:
@@ -674,7 +680,7 @@ components:
       description: The upload exceeds the link's limit on bytes or files.
     TooManyUploads:
       $ref: "#/components/responses/Error"
-      description: Too many uploads run at once. Try again later.
+      description: Too many uploads run at once, or unfinished ones hold the room that this one needs. Try again later.
     FolderMissing:
       $ref: "#/components/responses/Error"
       description: The link's folder is missing.

@@ -147,6 +147,38 @@ class GuestUploadTest {
         }
     }
 
+    @Test
+    void a_closed_page_and_a_cancelled_upload_leave_room(Tracker tracker, @TempDir Path folder) throws Exception {
+        Browser.require();
+        try (Network network = Network.join(tracker, folder);
+                Browser browser = Browser.start(folder.resolve("browser"))) {
+            Path incoming = network.folder("incoming");
+            network.peer("up-carl");
+            browser.open(link(network, "up-carl", incoming, "10MiB"));
+            choose(browser, 1 << 20, twin(folder, "closed", 8 << 20, 0));
+            browser.await("#detail", "The connection is lost");
+
+            Path cancelled = twin(folder, "cancelled", 8 << 20, 0);
+            choose(browser, 1 << 20, cancelled);
+            browser.await("#detail", "The connection is lost");
+            browser.run("window.isOffline = false");
+            browser.run(
+                    "const { send } = XMLHttpRequest.prototype;"
+                            + "XMLHttpRequest.prototype.send = function (body) { if (!(body?.size > 3 << 20)) send.call(this, body); }");
+            browser.await("input[name=file]")
+                    .sendKeys(twin(folder, "waiting", 3 << 20, 0).toString());
+            browser.await("#detail", "unfinished uploads");
+            browser.click("#cancel");
+            browser.await("#summary", "2 of 2 did not arrive");
+            browser.await("#failed", "cancelled: you have cancelled it");
+
+            choose(browser, -1, folder.resolve("waiting"));
+            browser.await("#summary", "Your file has arrived");
+            assertThat(incoming.toFile().list((_, name) -> !name.startsWith(".")))
+                    .containsExactly("waiting");
+        }
+    }
+
     private static String link(Network network, String machine, Path incoming, String maxSize) throws Exception {
         URI link = URI.create(network.home(machine)
                 .run("link", "--upload", incoming.toString(), "--max-size", maxSize, "--start-gateway")

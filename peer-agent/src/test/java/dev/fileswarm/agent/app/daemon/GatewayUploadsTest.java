@@ -238,8 +238,9 @@ class GatewayUploadsTest {
         try (Socket first = announce("a", 4, 100);
                 Socket second = announce("a", 4, 100);
                 Socket pipe = announce("a", -1, 100)) {
-            expect(pipe, "3\r\nabc\r\n", 413);
-            announce("a", 3, 413).close();
+            expect(pipe, "3\r\nabc\r\n", 429);
+            announce("a", 3, 429).close();
+            announce("a", 11, 413).close();
             expect(second, "2222", 201);
             expect(first, "1111", 201);
         }
@@ -368,6 +369,54 @@ class GatewayUploadsTest {
 
         tus("PATCH", upload, "xt", "Upload-Offset", "2");
         assertThat(folder.resolve("a")).hasContent("text");
+    }
+
+    @Test
+    void a_paused_upload_gives_way_at_once_unless_it_has_continued() throws Exception {
+        link = link(folder, 10, 10, false, 600);
+        String upload = link + header(create("large", 8, "1"), "Location");
+        tus("HEAD", upload, "", "Fileswarm-Paused", "true");
+        tus("PATCH", upload, "2", "Upload-Offset", "1");
+        HttpResponse<String> refused = send("PUT", link + "small", "123");
+        assertThat(refused.statusCode()).isEqualTo(429);
+        assertThat(refused.body()).contains("unfinished uploads").doesNotContain("another link");
+
+        tus("HEAD", upload, "", "Fileswarm-Paused", "true");
+        assertThat(put("small", "123")).isEqualTo(201);
+        assertThat(tus("HEAD", upload, "").statusCode()).isEqualTo(404);
+        assertThat(files()).containsExactly("small");
+    }
+
+    @Test
+    void an_upload_that_nobody_can_resume_ends_with_its_request() throws Exception {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.address.port())) {
+            expect(
+                    socket,
+                    "POST " + link + " HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nTus-Resumable: 1.0.0\r\n"
+                            + "Content-Type: application/offset+octet-stream\r\nUpload-Length: 4\r\nContent-Length: 4\r\n\r\n",
+                    100);
+        }
+        await().until(() -> files().isEmpty());
+    }
+
+    @Test
+    void a_silent_client_is_told_of_a_timeout_and_can_resume() throws Exception {
+        String upload = link + header(create("a", 4, "te"), "Location");
+        gateway.close();
+        gateway = new TestGateway(
+                anna,
+                TestGateway.onLoopback(
+                        1 << 20, new GatewaySettings.Bounds(8, Duration.ofSeconds(1), TestGateway.PATIENT.sources())));
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.address.port())) {
+            expect(
+                    socket,
+                    "PATCH " + upload + " HTTP/1.1\r\nHost: localhost\r\nTus-Resumable: 1.0.0\r\n"
+                            + "Content-Type: application/offset+octet-stream\r\nUpload-Offset: 2\r\nContent-Length: 2\r\n\r\nx",
+                    408);
+        } finally {
+            restart();
+        }
+        assertThat(header(tus("HEAD", upload, ""), "Upload-Offset")).isEqualTo("3");
     }
 
     @Test

@@ -70,12 +70,27 @@ final class Allowance {
                 : Base64.getEncoder().encodeToString(StoredJson.text(details).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Fails unless an upload may have this size. */
+    /** How many files the link lacks for this upload: 0 if it fits. */
+    synchronized long missingFiles(String key) {
+        return sizes.containsKey(key) ? 0 : Math.max(0, sizes.size() + 1L - limits.maxFiles());
+    }
+
+    /** How many bytes the link lacks for an upload of this size: 0 if it fits. */
+    synchronized long missingBytes(String key, long bytes) {
+        return Math.max(0, bytes - sizes.getOrDefault(key, 0L) - (limits.maxBytes() - usedBytes));
+    }
+
+    /** Fails unless an upload may have this size. The refusal says whether waiting can help. */
     synchronized void require(String key, long bytes) throws Refusal {
-        if (!sizes.containsKey(key) && sizes.size() >= limits.maxFiles())
-            throw exceeded(Count.of(limits.maxFiles(), "file"));
-        if (bytes - sizes.getOrDefault(key, 0L) > limits.maxBytes() - usedBytes)
-            throw exceeded(Count.size(limits.maxBytes()));
+        if (missingFiles(key) == 0 && missingBytes(key, bytes) == 0) return;
+        if (finished.size() >= limits.maxFiles()) throw exceeded(Count.of(limits.maxFiles(), "file"));
+        long finishedBytes =
+                finished.values().stream().mapToLong(Receipt::length).sum();
+        if (bytes > limits.maxBytes() - finishedBytes) throw exceeded(Count.size(limits.maxBytes()));
+        throw new Refusal(
+                429,
+                "unfinished uploads hold the room that this file needs",
+                "try again in " + Part.IDLE.toMinutes() + " minutes, when those that have stopped give way");
     }
 
     private static Refusal exceeded(String limit) {

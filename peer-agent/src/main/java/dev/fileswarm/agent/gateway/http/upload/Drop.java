@@ -18,6 +18,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,13 +28,19 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The uploads of one link. A part's lock is taken before this one. Thread-safe. */
+/**
+ * The uploads of one link. An unfinished upload holds its declared size and one file of the link's limits, and its bytes on the disk.
+ * It loses them after a day without progress, or once it is idle and another upload of this link needs them.
+ *
+ * <p>Thread-safe. A part's lock is taken before this one, and a thread that makes room holds neither.
+ */
 final class Drop {
     private static final Duration ABANDONED = Duration.ofDays(1);
     private static final int MAX_NAMED = 10;
 
     private final LinkRecord link;
     private final LinkStore links;
+    private final InstantSource time;
     private final DropFolder folder;
     private final Allowance allowance;
     private final Map<String, Part> parts = new ConcurrentHashMap<>();
@@ -45,9 +52,10 @@ final class Drop {
     @GuardedBy("this")
     private PathList.Builder untold = new PathList.Builder();
 
-    Drop(LinkRecord link, LinkStore links, UploadHost host) throws IOException {
+    Drop(LinkRecord link, LinkStore links, UploadHost host, InstantSource time) throws IOException {
         this.link = link;
         this.links = links;
+        this.time = time;
         this.folder = new DropFolder(Objects.requireNonNull(link.drop()), host, this::tellProblem);
         this.allowance = new Allowance(limits(), links.receiptsOf(link));
     }
@@ -58,6 +66,10 @@ final class Drop {
 
     Instant expires() {
         return link.expires();
+    }
+
+    Instant now() {
+        return time.instant();
     }
 
     DropFolder folder() {
@@ -73,11 +85,26 @@ final class Drop {
             throw links.find(link.id()).isPresent() ? Links.expired(link.expires()) : Links.invalid();
     }
 
-    /** Fails where a new file would. */
-    void requireRoom(long bytes) throws Refusal, IOException {
+    /** Makes room for a new file, or fails where that would. */
+    void makeRoom(long bytes) throws Refusal, IOException {
+        restore();
         folder.locate(List.of());
-        allowance.require("", bytes);
-        folder.requireRoom(bytes);
+        makeRoom("", bytes, folder.missingBytes(bytes));
+    }
+
+    /** Discards idle uploads if that lets this one have its size, and frees the bytes that the disk lacks. Fails otherwise. */
+    void makeRoom(String key, long sizeBytes, long missingDiskBytes) throws Refusal, IOException {
+        Shortage shortage =
+                new Shortage(allowance.missingFiles(key), allowance.missingBytes(key, sizeBytes), missingDiskBytes);
+        if (shortage.isNone()) return;
+        List<Part> idle = parts.values().stream()
+                .filter(part -> part.isIdle() && !part.key().equals(key))
+                .toList();
+        for (Part part : shortage.choose(idle)) {
+            if (part.discardIfIdle()) shortage = shortage.without(part);
+        }
+        allowance.require(key, sizeBytes);
+        if (shortage.diskBytes() > 0) throw folder.full();
     }
 
     /** Starts an upload that ends with its request. */
@@ -87,19 +114,29 @@ final class Drop {
     }
 
     /** Starts an upload, or finds the one with this key. Empty if that has finished. Only an upload with a creation can be resumed. */
-    synchronized Optional<Part> begin(String key, GuestPath path, long length, @Nullable Creation creation)
+    Optional<Part> begin(String key, GuestPath path, long length, @Nullable Creation creation)
             throws Refusal, IOException {
-        Optional<Part> known = find(key);
-        if (known.isPresent() || allowance.receipt(key).isPresent()) return known;
-        folder.locate(path.folders());
+        if (!isKnown(key)) {
+            folder.locate(path.folders());
+            makeRoom(key, Math.max(0, length), folder.missingBytes(Math.max(0, length)));
+        }
+        return findOrCreate(key, path, length, creation);
+    }
+
+    private synchronized boolean isKnown(String key) throws Refusal, IOException {
+        return find(key).isPresent() || allowance.receipt(key).isPresent();
+    }
+
+    private synchronized Optional<Part> findOrCreate(
+            String key, GuestPath path, long length, @Nullable Creation creation) throws Refusal, IOException {
+        if (isKnown(key)) return find(key);
         allowance.reserve(key, Math.max(0, length));
         try {
-            folder.requireRoom(Math.max(0, length));
             if (!hasPartsFolder()) Files.createDirectory(link.partsFolder(), Permissions.attribute(0700));
             Part part = Part.create(this, link.partsFolder().resolve(key), path, length, creation);
             parts.put(key, part);
             return Optional.of(part);
-        } catch (Refusal | IOException e) {
+        } catch (IOException e) {
             allowance.release(key);
             throw e;
         }
@@ -169,10 +206,10 @@ final class Drop {
     }
 
     /** Deletes the abandoned parts, and their folder once it is empty. */
-    void sweep(Instant now) throws Refusal, IOException {
+    void sweep() throws Refusal, IOException {
         if (links.isLive(link) && hasPartsFolder()) restore();
         for (Part part : parts.values()) {
-            if (!links.isLive(link) || part.lastWrite().plus(ABANDONED).isBefore(now)) part.discard();
+            if (!links.isLive(link) || part.lastWrite().plus(ABANDONED).isBefore(now())) part.discard();
         }
         synchronized (this) {
             if (parts.isEmpty() && hasPartsFolder()) Folders.deleteRecursively(link.partsFolder());

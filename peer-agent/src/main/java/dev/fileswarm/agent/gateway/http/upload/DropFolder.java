@@ -45,8 +45,9 @@ record DropFolder(LinkRecord.Drop drop, UploadHost host, Consumer<String> proble
         return status == null || (status.kind() == FileStatus.Kind.FOLDER && !mounts.has(path));
     }
 
-    void requireRoom(long bytes) throws Refusal, IOException {
-        if (host.spareBytesIn(drop.folder()) < bytes) throw full();
+    /** How many bytes the disk lacks for so many more: 0 if they fit. */
+    long missingBytes(long bytes) throws IOException {
+        return Math.max(0, bytes - host.spareBytesIn(drop.folder()));
     }
 
     Refusal full() {

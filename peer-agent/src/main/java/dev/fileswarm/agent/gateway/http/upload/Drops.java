@@ -6,7 +6,7 @@ import dev.fileswarm.agent.sharing.link.LinkRecord;
 import dev.fileswarm.agent.sharing.link.LinkStore;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,7 +38,7 @@ public final class Drops implements AutoCloseable {
     synchronized Drop of(LinkRecord link) throws IOException {
         Drop drop = byId.get(link.id());
         if (drop == null) {
-            drop = new Drop(link, links, host);
+            drop = new Drop(link, links, host, InstantSource.system());
             byId.put(link.id(), drop);
         }
         return drop;
@@ -54,7 +54,7 @@ public final class Drops implements AutoCloseable {
         byId.keySet().removeIf(id -> links.find(id).isEmpty());
         for (LinkRecord link : links.drops()) {
             try {
-                of(link).sweep(Instant.now());
+                of(link).sweep();
             } catch (Refusal | IOException e) {
                 log.info("cannot clean {}: {}", link.partsFolder(), e.getMessage());
             }

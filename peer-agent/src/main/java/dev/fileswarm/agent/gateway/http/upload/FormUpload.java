@@ -50,7 +50,7 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
                 .filter(type -> type.startsWith("multipart/form-data"))
                 .map(MultiPart::extractBoundary)
                 .orElseThrow(() -> new Refusal(415, "the body is not a form with files", "curl -T FILE URL"));
-        drop.requireRoom(Math.max(0, exchange.requestLength() - OVERHEAD_BYTES));
+        drop.makeRoom(Math.max(0, exchange.requestLength() - OVERHEAD_BYTES));
         FormUpload form = new FormUpload(drop);
         try {
             form.parse(exchange.requestBody(), boundary);

@@ -11,14 +11,20 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** One unfinished upload. No lock is held while a client is awaited, so a new connection takes over from a dead one. Thread-safe. */
 final class Part {
     static final long UNKNOWN_LENGTH = -1;
+
+    /** An upload keeps its room for so long after its client's last request or byte, and after a restart. */
+    static final Duration IDLE = Duration.ofMinutes(2);
+
     private static final String RECORD_SUFFIX = ".json";
     private static final int BUFFER_BYTES = 64 << 10;
     private static final long ROOM_CHECK_BYTES = 1 << 20;
@@ -42,6 +48,9 @@ final class Part {
     @GuardedBy("this")
     private boolean hasArrived;
 
+    private volatile Instant lastActive;
+    private volatile boolean isPaused;
+
     private Part(Drop drop, Path file, GuestPath path, long length, @Nullable Creation creation) throws IOException {
         this.drop = drop;
         this.file = file;
@@ -49,6 +58,7 @@ final class Part {
         this.length = length;
         this.creation = creation;
         this.offset = Files.size(file);
+        this.lastActive = drop.now();
     }
 
     static Part create(Drop drop, Path file, GuestPath path, long length, @Nullable Creation creation)
@@ -120,8 +130,29 @@ final class Part {
         return Instant.ofEpochMilli(file.toFile().lastModified());
     }
 
+    void markActive() {
+        lastActive = drop.now();
+    }
+
+    /** Makes the upload idle until a request appends to it. Bytes that are still on their way do not end the pause. */
+    void pause() {
+        isPaused = true;
+    }
+
+    /** An upload that ends with its request is never idle. */
+    boolean isIdle() {
+        return creation != null && (isPaused || !drop.now().isBefore(lastActive.plus(IDLE)));
+    }
+
+    /** Returns whether its room has become free. */
+    synchronized boolean discardIfIdle() throws IOException {
+        if (isIdle()) discard();
+        return hasEnded && !hasArrived;
+    }
+
     /** Appends a request's body. */
     void receive(InputStream body, long start) throws Refusal, IOException {
+        isPaused = false;
         byte[] buffer = new byte[BUFFER_BYTES];
         try (SteadyFile out = open()) {
             long at = start;
@@ -137,6 +168,9 @@ final class Part {
         try {
             return body.read(buffer);
         } catch (IOException e) {
+            if (e.getCause() instanceof TimeoutException)
+                throw new Refusal(
+                        408, "the upload has stalled, so the file has not arrived", "resume it, or send it again");
             throw new Refusal(400, "the upload has ended early, so the file has not arrived", "send it again");
         }
     }
@@ -152,8 +186,20 @@ final class Part {
         return block.isIn(file);
     }
 
-    synchronized void write(SteadyFile out, ByteBuffer bytes, long at) throws Refusal, IOException {
+    void write(SteadyFile out, ByteBuffer bytes, long at) throws Refusal, IOException {
         drop.requireLive();
+        requireOffset(at);
+        markActive();
+        long end = at + bytes.remaining();
+        boolean isCheckDue = at / ROOM_CHECK_BYTES != end / ROOM_CHECK_BYTES;
+        drop.makeRoom(
+                key(),
+                length == UNKNOWN_LENGTH ? end : length,
+                isCheckDue ? drop.folder().missingBytes(bytes.remaining()) : 0);
+        append(out, bytes, at);
+    }
+
+    private synchronized void append(SteadyFile out, ByteBuffer bytes, long at) throws Refusal, IOException {
         requireOffset(at);
         long end = at + bytes.remaining();
         if (length == UNKNOWN_LENGTH) {
@@ -162,7 +208,6 @@ final class Part {
             discard();
             throw tooLong();
         }
-        if (at / ROOM_CHECK_BYTES != end / ROOM_CHECK_BYTES) drop.folder().requireRoom(bytes.remaining());
         out.write(bytes, at);
         offset = end;
     }

@@ -59,15 +59,22 @@ record TusUpload(Exchange exchange, Drop drop) {
         GuestPath path =
                 GuestPath.parse(metadata("filename").orElse(metadata("name").orElse("upload")));
         if (exchange.requestLength() > length || (path.name() == null && length > 0)) throw Part.tooLong();
+        Optional<String> id = metadata("id");
         String key = Digest.sha256(path.text() + "\n" + length + "\n"
-                        + metadata("id").orElseGet(() -> UUID.randomUUID().toString()))
+                        + id.orElseGet(() -> UUID.randomUUID().toString()))
                 .toString();
         Creation creation = Creation.of(exchange.header("Upload-Metadata").orElse(""), path);
         Part part = drop.begin(key, path, length, creation).orElse(null);
         boolean isResumed = part == null || part.offset() > 0;
         exchange.setHeader("Fileswarm-Resumed", Boolean.toString(isResumed));
         exchange.setHeader(INSTANCE, creationOf(key, part).instance());
-        if (part != null && !isResumed && hasData()) part.receive(exchange.requestBody(), 0);
+        if (part != null) part.markActive();
+        try {
+            if (part != null && !isResumed && hasData()) part.receive(exchange.requestBody(), 0);
+        } catch (Refusal | IOException e) {
+            if (part != null && id.isEmpty()) part.discard(); // the client has no way to find it again
+            throw e;
+        }
         // Relative, so that it holds both behind a proxy's prefix and without it.
         exchange.setHeader(
                 "Location", (exchange.hasTrailingSlash() ? "" : exchange.path().getLast() + "/") + FOLDER + "/" + key);
@@ -80,6 +87,7 @@ record TusUpload(Exchange exchange, Drop drop) {
         String instance = creationOf(key, part).instance();
         if (!exchange.header(INSTANCE).orElse(instance).equals(instance))
             throw new Refusal(409, "another upload has replaced this one", "start it again, with a POST to the link");
+        if (part != null) part.markActive();
         switch (method) {
             case "HEAD" -> describe(key, part, length);
             case "PATCH" -> append(part, length);
@@ -108,6 +116,7 @@ record TusUpload(Exchange exchange, Drop drop) {
         exchange.setHeader("Upload-Length", Long.toString(length));
         String metadata = creationOf(key, part).metadata();
         if (!metadata.isEmpty()) exchange.setHeader("Upload-Metadata", metadata);
+        if (part != null && exchange.header("Fileswarm-Paused").equals(Optional.of("true"))) part.pause();
         Optional<String> compared = exchange.header(Block.HEADER);
         if (compared.isEmpty()) return;
         Block block = Block.parse(compared.get());

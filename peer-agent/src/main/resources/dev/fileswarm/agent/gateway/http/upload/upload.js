@@ -11,6 +11,7 @@
  * @property {string} instance the gateway's name for the upload that `ownBytes` refers to
  * @property {number} ownBytes how much of that upload is known to equal the file
  * @property {number} sentBytes what the progress bar shows
+ * @property {AbortSignal} signal tells that the guest has cancelled it
  */
 
 const PARALLEL_FILES = 5;
@@ -21,25 +22,38 @@ const RETRY_MILLIS = 2000;
 const STALL_MILLIS = 120_000;
 const REDRAW_MILLIS = 100;
 const BROWSER_ID_KEY = 'fileswarm-upload-batch';
+const CANCELLED = 'you have cancelled it';
 
-/** No connection, a stale offset, a busy gateway, or a proxy without its gateway. */
-const PASSING_STATUSES = [0, 409, 429, 502, 504];
+/** No connection, a stalled one, or a proxy without its gateway. */
+const LOST_STATUSES = [0, 408, 502, 504];
+const STALE_STATUS = 409;
+const BUSY_STATUS = 429;
 
 /** @type {Item[]} */
 const queue = [];
 /** @type {Item[]} */
 const failed = [];
-const totals = { files: 0, arrived: 0, hidden: 0, bytes: 0, sentBytes: 0, workers: 0, readers: 0, waiting: 0 };
+const totals = { files: 0, arrived: 0, hidden: 0, bytes: 0, sentBytes: 0, workers: 0, readers: 0 };
+/** @type {Map<Item, string>} the URLs of the unfinished uploads that this page writes */
+const writing = new Map();
+/** @type {Map<Item, string>} the items that wait for their next attempt, with the reasons */
+const waiting = new Map();
+let cancellation = new AbortController();
 const browserId = loadBrowserId();
 let redraw = 0;
 
 /** An answer other than success. Status 0 means none. */
 class Refusal extends Error {
-  /** @param {XMLHttpRequest} answer */
-  constructor(answer) {
+  /**
+   * @param {XMLHttpRequest} answer
+   * @param {string} method
+   */
+  constructor(answer, method) {
     const isText = answer.getResponseHeader('Content-Type')?.startsWith('text/plain');
     const text = answer.responseText.trim().replace('\ntry: ', '; ') || answer.getResponseHeader('X-Error-Message');
     super(isText && text ? text : `a proxy answered ${answer.status} ${answer.statusText}; tell the link's owner`);
+    const isDiscarded = answer.status === 404 && method !== 'POST';
+    this.isPassing = isDiscarded || [...LOST_STATUSES, STALE_STATUS, BUSY_STATUS].includes(answer.status);
     this.status = answer.status;
   }
 }
@@ -128,6 +142,7 @@ function base64(text) {
 }
 
 /**
+ * @param {Item} item
  * @param {string} method
  * @param {string} url
  * @param {Record<string, string | number>} headers
@@ -135,10 +150,16 @@ function base64(text) {
  * @param {(bytes: number) => void} [onProgress]
  * @returns {Promise<XMLHttpRequest>}
  */
-function send(method, url, headers, body, onProgress) {
+function send({ signal }, method, url, headers, body, onProgress) {
   return new Promise((resolve, reject) => {
+    if (signal.aborted) throw new Error(CANCELLED);
     const request = new XMLHttpRequest();
-    const watch = () => setTimeout(() => request.abort(), STALL_MILLIS);
+    const abort = () => {
+      if (signal.aborted) reject(new Error(CANCELLED));
+      request.abort();
+    };
+    const watch = () => setTimeout(abort, STALL_MILLIS);
+    signal.addEventListener('abort', abort);
     let stall = watch();
     request.open(method, url);
     const all = { 'Tus-Resumable': '1.0.0', 'Content-Type': 'application/offset+octet-stream', ...headers };
@@ -150,11 +171,23 @@ function send(method, url, headers, body, onProgress) {
     };
     request.onloadend = () => {
       clearTimeout(stall);
+      signal.removeEventListener('abort', abort);
       if ([200, 201, 204].includes(request.status)) resolve(request);
-      else reject(new Refusal(request));
+      else reject(new Refusal(request, method));
     };
     request.send(body);
   });
+}
+
+/**
+ * Sends a request for each upload that this page writes, also if the page is closing. A lost one only delays other uploads.
+ *
+ * @param {string} method
+ * @param {Record<string, string>} [headers]
+ */
+function tellUploads(method, headers) {
+  for (const [{ instance }, url] of writing)
+    fetch(url, { method, keepalive: true, headers: { 'Tus-Resumable': '1.0.0', 'Fileswarm-Instance': instance, ...headers } }).catch(() => {});
 }
 
 /**
@@ -203,7 +236,7 @@ async function isOwnUpload(item, url, offset) {
   do {
     const end = Math.min(start + BLOCK_BYTES, offset);
     const hash = sha256(new Uint8Array(await item.file.slice(start, end).arrayBuffer()));
-    const answer = await send('HEAD', url, { 'Fileswarm-Instance': item.instance, 'Fileswarm-Compare': `${start}-${end} ${hash}` });
+    const answer = await send(item, 'HEAD', url, { 'Fileswarm-Instance': item.instance, 'Fileswarm-Compare': `${start}-${end} ${hash}` });
     if (header(answer, 'Fileswarm-Equal') !== 'true') return false;
     start = item.ownBytes = end;
     setSent(item, end);
@@ -221,16 +254,21 @@ async function transfer(item, isRetry) {
   const { path, file, number } = item;
   const id = `${browserId} ${file.lastModified}${number > 0 ? ` ${number}` : ''}`;
   const body = file.size > SMALL_FILE_BYTES || isRetry ? new Blob() : file;
-  const found = await send('POST', './', { 'Upload-Length': file.size, 'Upload-Metadata': `filename ${base64(path)},id ${base64(id)}` }, body);
+  const found = await send(item, 'POST', './', { 'Upload-Length': file.size, 'Upload-Metadata': `filename ${base64(path)},id ${base64(id)}` }, body);
+  waiting.delete(item);
   const url = header(found, 'Location');
   const instance = header(found, 'Fileswarm-Instance');
-  if (instance !== item.instance) Object.assign(item, { instance, ownBytes: 0 });
+  if (instance !== item.instance) {
+    Object.assign(item, { instance, ownBytes: 0 });
+    writing.delete(item);
+  }
   if (header(found, 'Fileswarm-Resumed') === 'false') confirmSent(item, body.size, found);
   else if (!(await isOwnUpload(item, url, Number(header(found, 'Upload-Offset'))))) return false;
   while (item.ownBytes < file.size) {
+    writing.set(item, url);
     const offset = item.ownBytes;
     const chunk = file.slice(offset, offset + CHUNK_BYTES);
-    const answer = await send('PATCH', url, { 'Fileswarm-Instance': instance, 'Upload-Offset': offset }, chunk, (bytes) => setSent(item, offset + bytes));
+    const answer = await send(item, 'PATCH', url, { 'Fileswarm-Instance': instance, 'Upload-Offset': offset }, chunk, (bytes) => setSent(item, offset + bytes));
     confirmSent(item, offset + chunk.size, answer);
   }
   return true;
@@ -243,13 +281,14 @@ async function upload(item) {
       while (!(await transfer(item, isRetry))) item.number++;
       return;
     } catch (error) {
-      if (!(error instanceof Refusal && PASSING_STATUSES.includes(error.status))) throw error;
+      if (!(error instanceof Refusal && error.isPassing)) throw error;
+      if (error.status === STALE_STATUS) writing.delete(item); // another tab may be writing it
+      else if (error.status === BUSY_STATUS) waiting.set(item, `Waiting, because ${error.message.split(';')[0]}.`);
+      else if (LOST_STATUSES.includes(error.status)) waiting.set(item, 'The connection is lost; sending continues when it is back.');
     }
     await item.file.slice(0, 1).arrayBuffer(); // a changed or deleted file looks like a lost connection
-    totals.waiting++;
     draw();
     await new Promise((resolve) => void setTimeout(resolve, RETRY_MILLIS));
-    totals.waiting--;
   }
 }
 
@@ -273,6 +312,8 @@ async function work() {
       setSent(item, 0);
       addLine('failed', `${item.path}: ${/** @type {Error} */ (error).message}`);
     }
+    writing.delete(item);
+    waiting.delete(item);
   }
   totals.workers--;
   draw();
@@ -287,26 +328,30 @@ function enqueue(item) {
 /**
  * @param {string} path
  * @param {File} file
+ * @param {AbortSignal} signal
  */
-function add(path, file) {
+function add(path, file, signal) {
   if (/(^|\/)\./.test(path)) {
     totals.hidden++;
   } else {
     totals.files++;
     totals.bytes += file.size;
-    enqueue({ path, file, number: 0, instance: '', ownBytes: 0, sentBytes: 0 });
+    enqueue({ path, file, number: 0, instance: '', ownBytes: 0, sentBytes: 0, signal });
   }
   draw();
 }
 
-/** @param {FileSystemEntry} entry */
-async function addEntry(entry) {
+/**
+ * @param {FileSystemEntry} entry
+ * @param {AbortSignal} signal
+ */
+async function addEntry(entry, signal) {
   const path = entry.fullPath.slice(1);
   totals.readers++;
   try {
     if (entry.name.startsWith('.')) totals.hidden++;
-    else if (entry.isFile) add(path, await new Promise((resolve, reject) => void (/** @type {FileSystemFileEntry} */ (entry).file(resolve, reject))));
-    else await addFolder(path, /** @type {FileSystemDirectoryEntry} */ (entry).createReader());
+    else if (entry.isFile) add(path, await new Promise((resolve, reject) => void (/** @type {FileSystemFileEntry} */ (entry).file(resolve, reject))), signal);
+    else await addFolder(path, /** @type {FileSystemDirectoryEntry} */ (entry).createReader(), signal);
   } catch {
     totals.files++;
     addLine('failed', `${path}: the browser cannot read it`);
@@ -318,16 +363,17 @@ async function addEntry(entry) {
 /**
  * @param {string} path
  * @param {FileSystemDirectoryReader} reader
+ * @param {AbortSignal} signal
  */
-async function addFolder(path, reader) {
+async function addFolder(path, reader, signal) {
   /** @returns {Promise<FileSystemEntry[]>} */
   const readSome = () => new Promise((resolve, reject) => void reader.readEntries(resolve, reject));
   let isEmpty = true;
   for (let entries = await readSome(); entries.length > 0; entries = await readSome()) {
     isEmpty &&= entries.every((entry) => entry.name.startsWith('.'));
-    await Promise.all(entries.map(addEntry));
+    await Promise.all(entries.map((entry) => addEntry(entry, signal)));
   }
-  if (isEmpty) add(`${path}/`, new File([], '', { lastModified: 0 }));
+  if (isEmpty) add(`${path}/`, new File([], '', { lastModified: 0 }), signal);
 }
 
 function isBusy() {
@@ -348,13 +394,14 @@ function draw() {
     const mebibytes = (/** @type {number} */ bytes) => (bytes / 2 ** 20).toFixed(1);
     const details = [
       isBusy() && `${mebibytes(totals.sentBytes)} of ${mebibytes(totals.bytes)} MiB. Keep this page open; if it closes, choose the same files to continue.`,
-      totals.waiting > 0 && 'The connection is lost; sending continues when it is back.',
+      ...new Set(waiting.values()),
       totals.hidden > 0 && `Hidden files are left out: ${totals.hidden}.`,
     ];
     element('report').hidden = false;
     element('summary').textContent = summary();
     element('detail').textContent = details.filter(Boolean).join(' ');
     Object.assign(element('bar'), { max: totals.bytes || 1, value: totals.sentBytes, hidden: !isBusy() });
+    element('cancel').hidden = !isBusy();
     element('retry').hidden = isBusy() || failed.length === 0;
   }, REDRAW_MILLIS);
 }
@@ -363,11 +410,17 @@ element('hint').hidden = false;
 element('send').hidden = true;
 element('retry').onclick = () => {
   element('failed').replaceChildren();
-  failed.splice(0).forEach(enqueue);
+  for (const item of failed.splice(0)) enqueue(Object.assign(item, { signal: cancellation.signal }));
+  draw();
+};
+element('cancel').onclick = () => {
+  cancellation.abort();
+  cancellation = new AbortController();
+  tellUploads('DELETE');
 };
 for (const input of document.querySelectorAll('input')) {
   input.onchange = () => {
-    for (const file of input.files ?? []) add(file.webkitRelativePath || file.name, file);
+    for (const file of input.files ?? []) add(file.webkitRelativePath || file.name, file, cancellation.signal);
     input.value = '';
   };
 }
@@ -377,8 +430,9 @@ document.ondrop = (event) => {
   for (const item of event.dataTransfer?.items ?? []) {
     const entry = item.webkitGetAsEntry();
     const file = item.getAsFile();
-    if (entry) addEntry(entry);
-    else if (file) add(file.name, file);
+    if (entry) addEntry(entry, cancellation.signal);
+    else if (file) add(file.name, file, cancellation.signal);
   }
 };
 window.addEventListener('beforeunload', (event) => isBusy() && event.preventDefault());
+window.addEventListener('pagehide', () => tellUploads('HEAD', { 'Fileswarm-Paused': 'true' }));
