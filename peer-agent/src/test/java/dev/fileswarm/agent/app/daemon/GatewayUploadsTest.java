@@ -508,6 +508,119 @@ class GatewayUploadsTest {
         assertThat(folder.resolve("d/<b>ä")).content().isEqualTo(text);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Upload-Concat: partial", "Upload-Concat: final;/a /b", "Upload-Defer-Length: 1"})
+    void an_unsupported_tus_extension_is_refused_by_name(String line) throws Exception {
+        String[] header = line.split(": ", 2);
+        HttpResponse<String> answer = tus("POST", link, "half", "Upload-Length", "4", header[0], header[1]);
+
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.body()).contains(header[0]);
+        assertThat(files()).isEmpty();
+    }
+
+    @Test
+    void head_repeats_the_metadata_as_it_was_sent() throws Exception {
+        String metadata = "filetype dGV4dA==,filename YQ==,is_confidential";
+        String upload =
+                link + header(tus("POST", link, "", "Upload-Length", "2", "Upload-Metadata", metadata), "Location");
+        for (String offset : List.of("0", "1")) {
+            tus("PATCH", upload, "x", "Upload-Offset", offset);
+            restart();
+            assertThat(header(tus("HEAD", upload, ""), "Upload-Metadata")).isEqualTo(metadata);
+        }
+
+        upload = link + header(tus("POST", link, "", "Upload-Length", "2", "Upload-Metadata", ""), "Location");
+        assertThat(header(tus("HEAD", upload, ""), "Upload-Metadata")).isNull();
+        String thumbnail = "filename YQ==,thumbnail " + "AAAA".repeat(3000);
+        upload = link + header(tus("POST", link, "", "Upload-Length", "2", "Upload-Metadata", thumbnail), "Location");
+        assertThat(header(tus("HEAD", upload, ""), "Upload-Metadata")).isEqualTo("filename YQ==");
+    }
+
+    @Test
+    void tus_takes_any_overridden_method_and_any_spelling_of_its_type() throws Exception {
+        String upload = link + header(create("a", 4, "te"), "Location");
+
+        send(
+                "PUT",
+                upload,
+                "xt",
+                "Tus-Resumable",
+                "1.0.0",
+                "X-HTTP-Method-Override",
+                "PATCH",
+                "Upload-Offset",
+                "2",
+                "Content-Type",
+                "Application/Offset+Octet-Stream; charset=utf-8");
+        assertThat(folder.resolve("a")).hasContent("text");
+    }
+
+    @Test
+    void chunks_after_the_last_byte_are_refused() throws Exception {
+        String upload = link + header(create("a", 4, "text"), "Location");
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.address.port())) {
+            expect(
+                    socket,
+                    "PATCH " + upload + " HTTP/1.1\r\nHost: localhost\r\nTus-Resumable: 1.0.0\r\nUpload-Offset: 4\r\n"
+                            + "Content-Type: application/offset+octet-stream\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n\r\n",
+                    413);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "; boundary=\"unterminated",
+                "; boundary=",
+                "; boundary=\"\"",
+                "; boundary",
+                "; boundary=other",
+                ""
+            })
+    void a_form_with_a_bad_boundary_is_refused(String parameters) throws Exception {
+        String form = "--B\r\nContent-Disposition: form-data; name=f; filename=a\r\n\r\nx\r\n--B--\r\n";
+
+        assertThat(send("POST", link, form, "Content-Type", "multipart/form-data" + parameters)
+                        .statusCode())
+                .isEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Content-Disposition: form-data; name=f; filename=\"unterminated",
+                "Content-Disposition: form-data; name=f; filename=\"\"",
+                "Content-Disposition: form-data; name=f; filename*=unknown''%zz",
+                "Content-Disposition: form-data; name=f; filename=b\r\nContent-Transfer-Encoding: base64",
+                "Content-Disposition: form-data; name=f\r\nContent-Type: multipart/mixed; boundary=C",
+                "Content-Type: text/plain",
+                "no header"
+            })
+    void a_form_does_not_succeed_without_one_of_its_files(String headers) throws Exception {
+        String form = "--B\r\nContent-Disposition: form-data; name=comment\r\n\r\nx\r\n"
+                + "--B\r\nContent-Disposition: form-data; name=f; filename=a\r\n\r\nx\r\n"
+                + "--B\r\n" + headers + "\r\n\r\neA==\r\n--B--\r\n";
+
+        HttpResponse<String> answer = send("POST", link, form, "Content-Type", "multipart/form-data; boundary=B");
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.body()).contains("only these files have arrived");
+        assertThat(files()).containsExactly("a");
+    }
+
+    @Test
+    void a_file_needs_the_last_slash_of_the_link_and_a_pipe_does_not() throws Exception {
+        link = link.substring(0, link.length() - 1);
+        HttpResponse<String> answer = send("PUT", link, "text");
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.body()).contains("slash");
+        assertThat(files()).isEmpty();
+
+        try (Socket pipe = announce("", -1, 100)) {
+            expect(pipe, "1\r\nx\r\n0\r\n\r\n", 201);
+        }
+    }
+
     @Test
     void downloads_answer_while_uploads_stall() throws Exception {
         restart();

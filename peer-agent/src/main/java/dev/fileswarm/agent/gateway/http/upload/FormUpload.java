@@ -10,6 +10,9 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.MultiPart;
 import org.eclipse.jetty.io.Content;
@@ -23,6 +26,9 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
 
     /** What a form may be larger than its files without being refused in advance. */
     private static final long OVERHEAD_BYTES = 1 << 20;
+
+    private static final Set<String> PLAIN_ENCODINGS = Set.of("binary", "8bit", "7bit");
+    private static final Pattern FILE_NAME = Pattern.compile(";\\s*filename", Pattern.CASE_INSENSITIVE);
 
     private interface Step {
         void run() throws Refusal, IOException;
@@ -40,16 +46,21 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
 
     private boolean isComplete;
 
+    /** Whether the current part is a text field or a hidden file, whose content is meant to be left out. */
+    private boolean isSkipped;
+
+    private boolean isEncoded;
+
+    /** Whether the current part's headers speak of a file or of nested parts, even if the parser finds no name. */
+    private boolean announcesFile;
+
     private FormUpload(Drop drop) {
         this.drop = drop;
     }
 
     /** Returns a line for each file. A refusal names the files that have arrived before it. */
     static List<String> receive(Exchange exchange, Drop drop) throws Refusal, IOException {
-        String boundary = exchange.header("Content-Type")
-                .filter(type -> type.startsWith("multipart/form-data"))
-                .map(MultiPart::extractBoundary)
-                .orElseThrow(() -> new Refusal(415, "the body is not a form with files", "curl -T FILE URL"));
+        String boundary = boundaryOf(exchange.header("Content-Type").orElse(""));
         drop.makeRoom(Math.max(0, exchange.requestLength() - OVERHEAD_BYTES));
         FormUpload form = new FormUpload(drop);
         try {
@@ -63,6 +74,23 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
         if (form.arrived.build().count() == 0)
             throw new Refusal(400, "the form has no file, or only hidden ones", "choose a file");
         return form.lines;
+    }
+
+    private static String boundaryOf(String contentType) throws Refusal {
+        if (!MediaTypes.of(contentType).equals("multipart/form-data"))
+            throw new Refusal(415, "the body is not a form with files", "curl -T FILE URL");
+        String boundary;
+        try {
+            boundary = MultiPart.extractBoundary(contentType);
+        } catch (IllegalArgumentException e) {
+            boundary = null;
+        }
+        if (boundary == null || boundary.isEmpty())
+            throw new Refusal(
+                    400,
+                    "the form's boundary is missing or malformed",
+                    "let the client set Content-Type, as in: curl -F file=@FILE URL");
+        return boundary;
     }
 
     private void parse(InputStream body, String boundary) throws Refusal, IOException {
@@ -84,27 +112,61 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
     }
 
     @Override
-    public void onPartHeaders() {
-        String name = getFileName();
-        if (name == null || name.isEmpty()) return;
-        if (name.startsWith(".") || name.contains("/.")) lines.add("left out the hidden " + TreePaths.quote(name));
-        else
-            attempt(() -> {
-                GuestPath path = GuestPath.of(List.of(name.split("/", -1)), /* isFolder= */ false);
-                Part part = drop.begin(path, Part.UNKNOWN_LENGTH);
-                current = new Current(path, part, part.open());
-            });
+    public void onPartBegin() {
+        isEncoded = false;
+        announcesFile = false;
     }
 
     @Override
+    public void onPartHeader(String name, String value) {
+        if (name.equalsIgnoreCase("Content-Transfer-Encoding"))
+            isEncoded = !PLAIN_ENCODINGS.contains(value.strip().toLowerCase(Locale.ROOT));
+        if (name.equalsIgnoreCase("Content-Type"))
+            announcesFile |= MediaTypes.of(value).startsWith("multipart/");
+        if (name.equalsIgnoreCase("Content-Disposition"))
+            announcesFile |= FILE_NAME.matcher(value).find();
+        try {
+            super.onPartHeader(name, value);
+        } catch (RuntimeException e) {
+            onFailure(e);
+        }
+    }
+
+    @Override
+    public void onPartHeaders() {
+        String name = getFileName();
+        isSkipped = name == null ? getName() != null && !announcesFile : name.startsWith(".") || name.contains("/.");
+        if (name == null || name.isEmpty()) return;
+        if (isSkipped) lines.add("left out the hidden " + TreePaths.quote(name));
+        else attempt(() -> beginFile(name));
+    }
+
+    private void beginFile(String name) throws Refusal, IOException {
+        if (isEncoded)
+            throw new Refusal(
+                    400,
+                    "the file " + TreePaths.quote(name) + " has a Content-Transfer-Encoding",
+                    "send its plain bytes");
+        GuestPath path = GuestPath.of(List.of(name.split("/", -1)), /* isFolder= */ false);
+        Part part = drop.begin(path, Part.UNKNOWN_LENGTH);
+        current = new Current(path, part, part.open());
+    }
+
+    /** A browser sends an empty part without a file name for an unused input, so only content makes such a part an error. */
+    @Override
     public void onPartContent(Content.Chunk chunk) {
+        if (isSkipped || !chunk.hasRemaining()) return;
         Current file = current;
-        if (file != null)
-            attempt(() -> file.part()
+        attempt(() -> {
+            if (file == null)
+                throw new Refusal(
+                        400, "the form has a file without a name", "send each file as a part with a filename");
+            file.part()
                     .write(
                             file.out(),
                             chunk.getByteBuffer().slice(),
-                            file.part().offset()));
+                            file.part().offset());
+        });
     }
 
     @Override

@@ -23,20 +23,26 @@ record TusUpload(Exchange exchange, Drop drop) {
     private static final String VERSION = "1.0.0";
     private static final String BODY_TYPE = "application/offset+octet-stream";
     private static final String INSTANCE = "Fileswarm-Instance";
+    private static final String METHOD_OVERRIDE = "X-HTTP-Method-Override";
 
     /** No guest's file can have this name. */
     private static final String FOLDER = ".tus";
 
     static boolean isAskedFor(Exchange exchange, List<String> names) {
+        if (exchange.method().equals("PUT") && exchange.header(METHOD_OVERRIDE).isEmpty()) return false;
         return exchange.method().equals("OPTIONS")
                 || exchange.header("Tus-Resumable").isPresent()
                 || names.indexOf(FOLDER) == 0;
     }
 
-    void answer(List<String> names) throws Refusal, IOException {
+    /** Sets the headers that every answer to a tus client has, also a refusal. */
+    static void announce(Exchange exchange) {
         exchange.setHeader("Tus-Resumable", VERSION);
         exchange.setHeader("Tus-Version", VERSION);
-        String method = exchange.header("X-HTTP-Method-Override").orElse(exchange.method());
+    }
+
+    void answer(List<String> names) throws Refusal, IOException {
+        String method = exchange.header(METHOD_OVERRIDE).orElse(exchange.method());
         if (method.equals("OPTIONS")) {
             exchange.setHeader("Tus-Extension", "creation,creation-with-upload,termination");
             exchange.setHeader("Tus-Max-Size", Long.toString(drop.limits().maxBytes()));
@@ -55,6 +61,8 @@ record TusUpload(Exchange exchange, Drop drop) {
 
     /** With the client's own id, a repeated request finds its upload, so a lost answer makes no second file. */
     private void create() throws Refusal, IOException {
+        refuseExtension("Upload-Concat", "send the file as one upload, without parallelUploads");
+        refuseExtension("Upload-Defer-Length", "send Upload-Length, or pipe the file: curl -T - URL/NAME");
         long length = number("Upload-Length");
         GuestPath path =
                 GuestPath.parse(metadata("filename").orElse(metadata("name").orElse("upload")));
@@ -79,6 +87,11 @@ record TusUpload(Exchange exchange, Drop drop) {
         exchange.setHeader(
                 "Location", (exchange.hasTrailingSlash() ? "" : exchange.path().getLast() + "/") + FOLDER + "/" + key);
         report(201, part == null ? length : part.settle());
+    }
+
+    private void refuseExtension(String header, String advice) throws Refusal {
+        if (exchange.header(header).isPresent())
+            throw new Refusal(400, "this link does not support the tus header " + header, advice);
     }
 
     private void resume(String method, String key) throws Refusal, IOException {
@@ -131,6 +144,7 @@ record TusUpload(Exchange exchange, Drop drop) {
         else if (offset != length) throw new Refusal(409, "that file has arrived", "ask for its offset with HEAD");
         if (exchange.requestLength() > length - offset) throw Part.tooLong();
         if (part != null) part.receive(exchange.requestBody(), offset);
+        else if (Part.read(exchange.requestBody(), new byte[1]) > 0) throw Part.tooLong();
     }
 
     private void report(int status, long offset) {
@@ -139,7 +153,7 @@ record TusUpload(Exchange exchange, Drop drop) {
     }
 
     private boolean hasData() {
-        return exchange.header("Content-Type").equals(Optional.of(BODY_TYPE));
+        return MediaTypes.of(exchange.header("Content-Type").orElse("")).equals(BODY_TYPE);
     }
 
     private long number(String header) throws Refusal {

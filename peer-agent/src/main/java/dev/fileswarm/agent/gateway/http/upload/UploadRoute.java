@@ -32,15 +32,17 @@ public final class UploadRoute implements Route {
         if (link == null) return false;
         Drop drop = drops.of(link);
         exchange.setHeader("Cache-Control", "no-store");
+        List<String> names =
+                exchange.path().subList(link.root().size(), exchange.path().size());
+        boolean isTus = TusUpload.isAskedFor(exchange, names);
+        if (isTus) TusUpload.announce(exchange);
         if (!slots.tryAcquire()) {
             exchange.setHeader("Connection", "close");
             throw new Refusal(429, "too many uploads are running", "try again in a moment");
         }
         try {
-            answer(
-                    exchange,
-                    drop,
-                    exchange.path().subList(link.root().size(), exchange.path().size()));
+            if (isTus) new TusUpload(exchange, drop).answer(names);
+            else answer(exchange, drop, names);
             return true;
         } catch (IOException e) {
             if (exchange.isCommitted()) throw e;
@@ -54,7 +56,6 @@ public final class UploadRoute implements Route {
     private static void answer(Exchange exchange, Drop drop, List<String> names) throws Refusal, IOException {
         String method = exchange.method();
         if (method.equals("PUT")) put(exchange, drop, names);
-        else if (TusUpload.isAskedFor(exchange, names)) new TusUpload(exchange, drop).answer(names);
         else if (names.isEmpty() && method.equals("POST"))
             UploadPage.sendReceipt(exchange, FormUpload.receive(exchange, drop));
         else if (names.isEmpty() && (method.equals("GET") || exchange.isHead())) UploadPage.send(exchange, drop);
@@ -71,6 +72,12 @@ public final class UploadRoute implements Route {
         if (exchange.header("Content-Length").isEmpty()
                 && exchange.header("Transfer-Encoding").isEmpty())
             throw new Refusal(411, "the request has no body", "curl -T FILE URL");
+        // curl appends a file's name only after a slash. A pipe, which has no length, has no name to lose.
+        if (names.isEmpty() && !exchange.hasTrailingSlash() && exchange.requestLength() >= 0)
+            throw new Refusal(
+                    400,
+                    "the link lacks its last slash, so the request does not name the file",
+                    "end the URL with \"/upload/\", or with \"/upload/NAME\"");
         boolean isUnnamed = names.isEmpty() || exchange.hasTrailingSlash();
         GuestPath path = GuestPath.of(
                 isUnnamed
