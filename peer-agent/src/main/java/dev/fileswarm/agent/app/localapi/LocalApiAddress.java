@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public record LocalApiAddress(int port, String token, long pid, int revision, AgentHost host) {
     /** Raise it in a release that changes what a call takes, returns or guarantees. */
-    public static final int REVISION = 7;
+    public static final int REVISION = 8;
 
     /** Tokens of the agents that this process runs. */
     private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
