@@ -60,6 +60,10 @@ class ReleasedLinksTest {
         assertThat(statusOf(link("privateFolder").resolve("../payroll"))).isEqualTo(403);
         assertThat(statusOf(link("revoked").resolve("draft"))).isEqualTo(403);
 
+        assertThat(statusOf(link("followingRemoved"))).isEqualTo(404);
+        assertThat(statusOf(link("followingRemovedAndPushedAgain").resolve("contents")))
+                .isEqualTo(404);
+
         assertThat(read(link("offeredFile"))).isEqualTo("an offered agenda\n");
     }
 
