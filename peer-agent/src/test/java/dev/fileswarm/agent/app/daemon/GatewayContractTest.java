@@ -87,8 +87,10 @@ class GatewayContractTest {
         for (JsonNode format : folder.parameter("format").at("/schema/enum"))
             types.add(mediaType(read(folder).with("format", format.asString()).expect(200)));
 
-        assertThat(types)
-                .hasSameElementsAs(folder.response(200).required("content").propertyNames());
+        List<String> described =
+                new ArrayList<>(folder.response(200).required("content").propertyNames());
+        described.remove("*/*"); // the type of a linked version that is one file, and no folder
+        assertThat(types).hasSameElementsAs(described);
         assertThat(read(folder)
                         .with("format", "json")
                         .with("q", "absent")
