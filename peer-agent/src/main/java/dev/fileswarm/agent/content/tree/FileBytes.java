@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.protocol.content.ContentId;
@@ -37,6 +38,7 @@ public interface FileBytes {
     default boolean copy(ContentId content, OutputStream out) throws IOException {
         byte[] buffer = new byte[(int) Math.min(content.sizeBytes(), BUFFER_BYTES)];
         StreamHasher hasher = new StreamHasher();
+        Pacer pacer = new Pacer();
         for (long offset = 0; offset < content.sizeBytes(); offset += buffer.length) {
             if (Thread.currentThread().isInterrupted()) throw new ClosedByInterruptException();
             int length = (int) Math.min(buffer.length, content.sizeBytes() - offset);
@@ -46,6 +48,7 @@ public interface FileBytes {
                 return false;
             }
             hasher.update(buffer, 0, length);
+            pacer.advance(length);
             if (offset + length == content.sizeBytes() && !hasher.finish().equals(content)) return false;
             out.write(buffer, 0, length);
         }
