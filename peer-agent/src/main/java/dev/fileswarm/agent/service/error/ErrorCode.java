@@ -18,7 +18,7 @@ public enum ErrorCode {
     // General
     USAGE(Kind.USAGE, "The command line is malformed"),
     BAD_REFERENCE(Kind.USAGE, "A reference to an artifact is malformed"),
-    BAD_PATTERN(Kind.USAGE, "A pattern is malformed"),
+    BAD_PATTERN(Kind.USAGE, "A pattern is malformed, or an ignore file has over 16 MiB"),
     BAD_CONTENT_ID(Kind.USAGE, "A content id is malformed"),
     TRACKER_UNREACHABLE(Kind.FAILED, "No tracker answered"),
     NOT_A_TRACKER(
@@ -107,7 +107,7 @@ public enum ErrorCode {
     NOT_A_PLAIN_FILE(Kind.FAILED, "The path is not a regular file"),
     NAME_REFUSED(Kind.FAILED, "This name cannot be shared or written"),
     OUTPUT_NAME_REFUSED("name-refused", Kind.USAGE, "The name given with `get -o` is invalid"),
-    FILE_EXISTS(Kind.FAILED, "The target exists"),
+    FILE_EXISTS(Kind.FAILED, "The target exists, or `get --delete` has had to leave files"),
     FILE_IN_USE(Kind.FAILED, "Another download or import is using the target"),
     PATH_DIFFERS(Kind.FAILED, "A path means [another file to the agent](command-line.md#paths-and-the-agent)"),
     NO_PERMISSION(Kind.NOT_ALLOWED, "The file system refuses access"),
