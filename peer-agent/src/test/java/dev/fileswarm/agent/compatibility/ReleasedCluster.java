@@ -100,11 +100,25 @@ final class ReleasedCluster {
                 return new MockResponse.Builder().code(204).build();
             if (!request.getMethod().equals("GET")) return null;
             JsonNode answer = answerTo(url);
+            if (answer != null && url.queryParameter("removedFrom") != null) answer = withRemoval(answer, url, release);
             if (answer != null) return FakeTracker.json(200, "application/json", answer);
             return isRemovedVersion(url.encodedPath())
                     ? FakeTracker.problem(404, "version-not-found", "no such version")
                     : null;
         });
+    }
+
+    /** The recorded sequences leave out removals, which the tracker's documents have. */
+    private static JsonNode withRemoval(JsonNode sequence, HttpUrl url, Release release) {
+        long through = release.read("documents.json")
+                .at("/artifacts/documents")
+                .valueStream()
+                .filter(artifact -> url.encodedPath()
+                        .endsWith("/" + join(artifact, "owner", "name").replace(' ', '/') + "/sequence"))
+                .mapToLong(artifact -> Long.parseLong(
+                        artifact.requiredAt("/removedThrough/$numberLong").asString()))
+                .sum();
+        return sequence.deepCopy().asObject().putPOJO("removed", Map.of("through", through, "versions", List.of()));
     }
 
     /** Whether a path names a version that the recorded list of its artifact lacks. */
