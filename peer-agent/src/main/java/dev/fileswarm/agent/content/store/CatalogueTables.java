@@ -30,6 +30,9 @@ final class CatalogueTables {
     /** For how long at most the file is made smaller as it is closed. */
     private static final int COMPACTING_MILLIS = 2_000;
 
+    /** A smaller file has little to gain, and may never reach the store's target, so that compacting would take all of that time. */
+    private static final long MIN_COMPACTED_FILE_BYTES = 1 << 20;
+
     /** The store's default: free room is not reused until the disk must have written what has replaced it. */
     private static final Duration RETENTION = Duration.ofSeconds(45);
 
@@ -229,7 +232,8 @@ final class CatalogueTables {
     /** Makes the file smaller too, where the disk lets it. */
     void close() {
         try {
-            store.close(COMPACTING_MILLIS);
+            boolean isLarge = !store.isClosed() && store.getFileStore().size() >= MIN_COMPACTED_FILE_BYTES;
+            store.close(isLarge ? COMPACTING_MILLIS : 0);
         } catch (MVStoreException e) {
             store.closeImmediately(); // as it was: every change was committed when it was made
         }

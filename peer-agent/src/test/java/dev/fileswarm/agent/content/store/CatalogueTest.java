@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.content.store;
 
+import java.util.Arrays;
+import java.io.IOException;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -114,6 +117,35 @@ class CatalogueTest {
             assertThat(catalogue.manifest(content.id())).isPresent();
             assertThat(catalogue.value("word")).contains("said");
         }
+    }
+
+    /** Returns the file's data before and after it is closed, without the two copies of the header. */
+    private List<byte[]> dataAroundClose(int changes) throws IOException {
+        Path file = folder.resolve("changed.mv");
+        CatalogueTables tables = CatalogueTables.open(file);
+        for (int change = 0; change < changes; change++) {
+            tables.value("word", "said " + change);
+            tables.commit(/* toDisk= */ false);
+        }
+        byte[] before = Files.readAllBytes(file);
+        tables.close();
+        return Stream.of(before, Files.readAllBytes(file))
+                .map(bytes -> Arrays.copyOfRange(bytes, 8_192, bytes.length))
+                .toList();
+    }
+
+    @Test
+    void closing_does_not_rewrite_a_small_file() throws Exception {
+        List<byte[]> data = dataAroundClose(13);
+
+        assertThat(Arrays.mismatch(data.getLast(), data.getFirst())).isEqualTo(-1);
+    }
+
+    @Test
+    void closing_shrinks_a_large_file() throws Exception {
+        List<byte[]> data = dataAroundClose(1_000);
+
+        assertThat(data.getLast().length).isLessThan(data.getFirst().length / 2);
     }
 
     @Test
