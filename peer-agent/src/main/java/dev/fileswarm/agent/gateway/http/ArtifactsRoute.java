@@ -174,10 +174,10 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
     private static void sendWithinRoot(Exchange exchange, OpenTree whole, List<String> names, Instant modified)
             throws AgentException, IOException, InterruptedException {
         int depth = exchange.rootDepth();
-        OpenTree view = whole.at(String.join("/", names.subList(0, depth)));
+        String root = String.join("/", names.subList(0, depth));
         LinkRecord link = exchange.link();
-        if (link != null && depth > 0 && link.opensFolder() == view.index().isSingleFile())
-            throw Links.noLongerShared(); // a later version has a folder in place of the file, or the reverse
+        if (link != null && depth > 0) requireSubject(link, whole, root);
+        OpenTree view = whole.at(root);
         if (names.isEmpty() && view.index().isSingleFile() && wantsLinkedFile(exchange)) {
             TreeEntry.File file = view.index().files().iterator().next();
             view.sendAs(file.path(), exchange, file, modified);
@@ -185,6 +185,12 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
         }
         int start = depth > 0 && view.index().isSingleFile() ? depth - 1 : depth; // a file keeps its name in its view
         sendEntry(exchange, view, String.join("/", names.subList(start, names.size())), modified);
+    }
+
+    /** A later version may lack what a link was made for, or have another kind of entry there. A guest is told neither. */
+    private static void requireSubject(LinkRecord link, OpenTree whole, String root) throws Refusal {
+        if (whole.index().at(root).filter(view -> view.isSingleFile() != link.opensFolder()).isEmpty())
+            throw Links.noLongerShared();
     }
 
     /** The link to a version of one file ends with a slash. It stays a folder for queries, WebDAV and rclone, which parses the page. */

@@ -67,7 +67,7 @@ public final class LinkSubjects {
             throws AgentException {
         if (next.cached())
             throw ErrorCode.TRACKER_UNREACHABLE.exception(
-                    "this link cannot open a new version while the tracker is unreachable", "try again later");
+                    "this link cannot open a new version while the tracker is unreachable", "repeat the request later");
         if (removalsSince(last)
                 .filter(removed -> removed.through() >= last.number())
                 .isPresent()) return end(link);

@@ -176,7 +176,10 @@ class GatewayLinkSubjectsTest {
         agents.push(next.writeFolder(folder.resolve("next")), "export");
 
         for (String below : new String[] {"", "/", "/salaries", "?format=zip"})
-            assertThat(gateway.text(link + below).statusCode()).as(below).isEqualTo(404);
+            assertThat(gateway.text(link + below)).as(below).satisfies(answer -> {
+                assertThat(answer.statusCode()).isEqualTo(404);
+                assertThat(answer.body()).contains("no longer shared").doesNotContain("hr", "fileswarm");
+            });
     }
 
     @ParameterizedTest
