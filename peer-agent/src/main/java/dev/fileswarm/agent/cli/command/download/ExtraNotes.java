@@ -25,9 +25,9 @@ final class ExtraNotes {
         PathList unpublished = extra.unpublished();
         output.warn(describe(tree, extra, shownPath));
         if (unpublished.count() == extra.files().count())
-            output.warn("they are not pushed from that folder, so after --delete only history has them");
+            output.warn("they have not been pushed, so removing them leaves their only copy in history");
         else if (unpublished.count() > 0)
-            output.warn("some are not pushed from that folder, so after --delete only history has them: "
+            output.warn("some have not been pushed, so removing them leaves their only copy in history: "
                     + unpublished.names(MAX_NAMED));
         output.note(Advice.of("to remove them: ").and(extra.advice()));
     }

@@ -83,20 +83,21 @@ final class Allowance {
     /** Fails unless an upload may have this size. The refusal says whether waiting can help. */
     synchronized void require(String key, long bytes) throws Refusal {
         if (missingFiles(key) == 0 && missingBytes(key, bytes) == 0) return;
-        if (finished.size() >= limits.maxFiles()) throw exceeded(Count.of(limits.maxFiles(), "file"));
+        if (finished.size() >= limits.maxFiles()) throw exceeded(Count.of(limits.maxFiles(), "file"), "none");
         long finishedBytes =
                 finished.values().stream().mapToLong(Receipt::length).sum();
-        if (bytes > limits.maxBytes() - finishedBytes) throw exceeded(Count.size(limits.maxBytes()));
+        long leftBytes = Math.max(0, limits.maxBytes() - finishedBytes);
+        if (bytes > leftBytes) throw exceeded(Count.size(limits.maxBytes()), Count.size(leftBytes));
         throw new Refusal(
                 429,
                 "unfinished uploads hold the room that this file needs",
-                "try again in " + Part.IDLE.toMinutes() + " minutes, when those that have stopped give way");
+                "send it again in " + Part.IDLE.toMinutes() + " minutes, when those that have stopped give way");
     }
 
-    private static Refusal exceeded(String limit) {
+    private static Refusal exceeded(String limit, String left) {
         return new Refusal(
                 413,
-                "this link takes " + limit + " in all, and this file would exceed that",
+                "this link takes " + limit + " in all and has " + left + " left, so this file would exceed its limit",
                 "ask the link's owner for another link");
     }
 

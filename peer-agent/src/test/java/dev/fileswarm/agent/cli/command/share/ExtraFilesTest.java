@@ -43,7 +43,7 @@ class ExtraFilesTest extends TwoWritersFixture {
         shell("cd annas/test; echo log | tee build.log 'a (conflict, anna)'");
 
         String notes = ok(restore(anna, annas));
-        assertThat(notes).contains("\"override\"", "\"new/x\"").doesNotContain("build.log", "conflict", "not pushed");
+        assertThat(notes).contains("\"override\"", "\"new/x\"").doesNotContain("build.log", "conflict", "not been pushed");
         assertThat(annas.resolve("test/override")).exists();
 
         assertThat(ok(paste(anna, notes))).contains("removed \"new/x\", \"override\"");
@@ -59,7 +59,7 @@ class ExtraFilesTest extends TwoWritersFixture {
         shell("cd annas/test; echo draft > mine; chmod 600 mine; echo edited > override");
 
         String notes = ok(restore(anna, annas, "--history"));
-        assertThat(notes).containsPattern("not pushed.*\"mine\", \"override\"\n");
+        assertThat(notes).containsPattern("not been pushed.*\"mine\", \"override\"\n");
         Matcher id = Pattern.compile("\"mine\" back: .*--history (\\S+)").matcher(ok(paste(anna, notes)));
         assertThat(id.find()).isTrue();
 
@@ -76,7 +76,7 @@ class ExtraFilesTest extends TwoWritersFixture {
         Files.writeString(plain.resolve("test/it's spared"), "excluded");
 
         String notes = ok(restore(ben, plain, "--exclude", "it's *"));
-        assertThat(notes).contains("\"override\"", "not pushed");
+        assertThat(notes).contains("\"override\"", "not been pushed");
         ok(paste(ben, notes));
         assertThat(plain.resolve("test").toFile().list())
                 .containsExactlyInAnyOrder("a", "b", "build.log", "it's spared");
@@ -90,7 +90,7 @@ class ExtraFilesTest extends TwoWritersFixture {
         ok(get(cleo, cleos));
 
         String notes = ok(restore(cleo, cleos));
-        assertThat(notes).contains("\"override\"").doesNotContain("not pushed");
+        assertThat(notes).contains("\"override\"").doesNotContain("not been pushed");
         ok(paste(cleo, notes));
         assertThat(cleos.resolve("test").toFile().list()).containsExactlyInAnyOrder("a", "b");
     }

@@ -91,7 +91,7 @@ class DropTest implements UploadHost {
         now = now.plus(Part.IDLE);
 
         begin("d", 15, 15);
-        assertThatThrownBy(() -> begin("e", 86, 0)).hasMessageContaining("would exceed");
+        assertThatThrownBy(() -> begin("e", 86, 0)).hasMessageContaining("has 85 B left");
         assertThat(unfinished()).containsExactly("a", "b", "c");
         begin("e", 30, 0);
         assertThat(unfinished()).containsExactly("a", "c", "e");
