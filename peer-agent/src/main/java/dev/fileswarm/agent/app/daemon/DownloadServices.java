@@ -122,7 +122,7 @@ record DownloadServices(
         Watches watches = opened.add(new Watches(
                 new WatchParts(storage.trees(), publisher, remover, recovery, storage.work(), log),
                 settings.file(HomeFile.STORE)));
-        LostVersions lostVersions = new LostVersions(network.tracker(), artifacts.lookup());
+        LostVersions lostVersions = opened.add(new LostVersions(network.tracker(), artifacts.lookup()));
         LinkSubjects linkSubjects = new LinkSubjects(links, artifacts.lookup(), network.tracker());
         History history = new History(restorer, linkSubjects);
         Trees trees = new Trees(

@@ -189,8 +189,10 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
 
     /** A later version may lack what a link was made for, or have another kind of entry there. A guest is told neither. */
     private static void requireSubject(LinkRecord link, OpenTree whole, String root) throws Refusal {
-        if (whole.index().at(root).filter(view -> view.isSingleFile() != link.opensFolder()).isEmpty())
-            throw Links.noLongerShared();
+        if (whole.index()
+                .at(root)
+                .filter(view -> view.isSingleFile() != link.opensFolder())
+                .isEmpty()) throw Links.noLongerShared();
     }
 
     /** The link to a version of one file ends with a slash. It stays a folder for queries, WebDAV and rclone, which parses the page. */

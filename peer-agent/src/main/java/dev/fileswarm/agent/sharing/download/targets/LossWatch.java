@@ -83,12 +83,10 @@ public final class LossWatch implements AgentListener {
         verdict = LostVersions.Verdict.NONE;
     }
 
-    /** Asks on another thread, so that an unreachable tracker does not hold the download up. */
     private void inquire() {
         long nowNanos = System.nanoTime();
         if (inquiry == null) {
-            if (nowNanos - dueNanos >= 0)
-                inquiry = CompletableFuture.supplyAsync(() -> versions.examine(request), Thread::startVirtualThread);
+            if (nowNanos - dueNanos >= 0) inquiry = versions.inquire(request);
         } else if (inquiry.isDone()) {
             verdict = inquiry.join();
             inquiry = null;

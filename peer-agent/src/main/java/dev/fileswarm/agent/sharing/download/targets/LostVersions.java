@@ -17,6 +17,10 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,8 +28,12 @@ import org.slf4j.LoggerFactory;
 
 /** Asks the tracker whether a version has lost its last complete copy, and what its tag means now. Thread-safe. */
 @NullMarked
-public record LostVersions(TrackerClient tracker, VersionLookup lookup) {
+public final class LostVersions implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LostVersions.class);
+
+    private final TrackerClient tracker;
+    private final VersionLookup lookup;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     /**
      * What is known about a download that waits.
@@ -41,7 +49,28 @@ public record LostVersions(TrackerClient tracker, VersionLookup lookup) {
         static final Verdict NONE = new Verdict(null, null, null);
     }
 
-    Verdict examine(FetchRequest.Tree request) {
+    public LostVersions(TrackerClient tracker, VersionLookup lookup) {
+        this.tracker = tracker;
+        this.lookup = lookup;
+    }
+
+    /** Asks on another thread, so that an unreachable tracker does not hold the download up. */
+    CompletableFuture<Verdict> inquire(FetchRequest.Tree request) {
+        try {
+            return CompletableFuture.supplyAsync(() -> examine(request), threads);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.completedFuture(Verdict.NONE); // the agent is stopping
+        }
+    }
+
+    /** Ends the inquiries and waits for them, because a lookup writes to the home. */
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        threads.close();
+    }
+
+    private Verdict examine(FetchRequest.Tree request) {
         try {
             return examineCopies(request);
         } catch (TrackerException e) {

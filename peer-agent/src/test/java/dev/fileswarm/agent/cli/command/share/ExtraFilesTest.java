@@ -43,7 +43,9 @@ class ExtraFilesTest extends TwoWritersFixture {
         shell("cd annas/test; echo log | tee build.log 'a (conflict, anna)'");
 
         String notes = ok(restore(anna, annas));
-        assertThat(notes).contains("\"override\"", "\"new/x\"").doesNotContain("build.log", "conflict", "not been pushed");
+        assertThat(notes)
+                .contains("\"override\"", "\"new/x\"")
+                .doesNotContain("build.log", "conflict", "not been pushed");
         assertThat(annas.resolve("test/override")).exists();
 
         assertThat(ok(paste(anna, notes))).contains("removed \"new/x\", \"override\"");
