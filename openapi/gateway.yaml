@@ -26,7 +26,11 @@ tags:
   - name: upload
     description: "`fileswarm link --upload DIR` prints a URL that takes files. The token never allows an upload."
   - name: tus
-    description: Resumable uploads by tus 1.0, with the extensions creation, creation-with-upload and termination.
+    description: |-
+      Resumable uploads by tus 1.0, with the extensions creation, creation-with-upload and termination.
+      The gateway refuses `Upload-Concat`, which `parallelUploads` sends, and `Upload-Defer-Length`. It does not check `Upload-Checksum`.
+      `HEAD` repeats the metadata, or only `filename` if the metadata exceeds 3 KiB.
+      The upload page uses the `Fileswarm-*` headers, and any other client may use them too.
 
 paths:
   /:
