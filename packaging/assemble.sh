@@ -50,6 +50,7 @@ assemble_portable() {
     say "assembling the programs"
     mkdir -p "$1/lib"
     cp -R "$root/packaging/bin" "$lib" "$1/"
+    rm "$1"/*/*.cmd
     cp -R "$root/packaging/systemd" "$1/lib/"
     copy_program "$agent_jar" "$1/lib/agent"
     cp -R "${agent_jar%/*}/aws-sdk" "$1/lib/agent/"
@@ -58,6 +59,17 @@ assemble_portable() {
     add_help "$1"
     add_licences "$1"
     normalize "$1"
+}
+
+# assemble_for_windows PORTABLE FOLDER: the programs of a portable package, with batch files in place of its scripts.
+assemble_for_windows() {
+    mkdir -p "$2/bin" "$2/lib"
+    cp -R "$1/lib/agent" "$1/lib/tracker" "$1/lib/jvm" "$2/lib/"
+    cp -R "$1/share/doc/fileswarm" "$2/doc"
+    cp "$root/packaging/bin/fileswarm.cmd" "$2/bin/"
+    cp "$lib/launch.cmd" "$2/lib/"
+    write_properties "$2" windows
+    normalize "$2"
 }
 
 # add_platform FOLDER WITH_CACHES: turns a portable package into one for $platform.

@@ -32,7 +32,7 @@ class DurableWritesArchitectureTest {
                 "write a record with DurableFiles.write, and sync a folder with DurableFiles.syncFolder",
                 Map.ofEntries(
                         entry("DurableFiles FolderSync PosixBatch Syncer", "own the rule"),
-                        entry("SteadyFile PositionalFile MapMemory", "sync content and its resume data"),
+                        entry("SteadyFile JdkFile MapMemory", "sync content and its resume data"),
                         entry("KnownPeers", "changes its file in place, beside other processes"),
                         entry("StateFile", "fills a spare file when the disk is full"),
                         entry("IdentityFile", "must not replace the key of a faster process")));
@@ -71,7 +71,7 @@ class DurableWritesArchitectureTest {
                                 "Allowance HistoryBudget IncomingFiles PushAdvice ServerPorts",
                                 "keep notes and marks that may be lost"),
                         entry(
-                                "BackgroundAgent FailureLog FatalErrors HookLog ServiceOutput Surroundings",
+                                "BackgroundAgent FailureLog FatalErrors HookLog StandardStreams",
                                 "write logs and the standard streams")));
     }
 

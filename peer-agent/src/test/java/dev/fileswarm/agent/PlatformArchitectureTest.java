@@ -30,7 +30,7 @@ class PlatformArchitectureTest {
             Pattern.compile("/(proc|sys)(/.*)?|(unix|posix)(:\\S*)?|os\\.(name|arch|version)|(/bin/)?sh");
 
     private static final Pattern SYSTEM_CLASS = Pattern.compile(
-            "java/nio/file/attribute/PosixFile.*|java/lang/foreign/Linker|dev/fileswarm/agent/platform/libc/.*");
+            "java/nio/file/attribute/PosixFile.*|java/lang/foreign/Linker|dev/fileswarm/agent/platform/(libc/.*|win32/(?!RunKey).*)");
 
     @Test
     void onlyThePlatformLayerKnowsTheOperatingSystem() throws IOException {

@@ -23,9 +23,14 @@ import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.cli.shell.PathExpansion;
 import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.warm.LostAgentException;
 import dev.fileswarm.agent.fleet.serving.OrphanReaper;
+import dev.fileswarm.agent.fleet.subscription.Subscriptions;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.protocol.WindowsArguments;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,16 +82,23 @@ public final class Main extends GlobalOptions implements Runnable {
         this.surroundings = surroundings;
     }
 
-    public static void main(String[] arguments) {
-        if (List.of(arguments).contains("--json")) LogLines.asJson();
+    public static void main(String[] given) {
+        List<String> arguments = Ability.POSIX_PROGRAMS.isAvailable() ? List.of(given) : argumentsOnWindows(given);
+        if (arguments.contains("--json")) LogLines.asJson();
         ownsProcess = true;
         Farewell.prepare();
-        int status = run(Surroundings.ofProcess(new Fileswarm()), List.of(arguments));
+        int status = run(Surroundings.ofProcess(new Fileswarm()), arguments);
         homeOwner.ifPresent(HomeOwner::handBack);
         Farewell.isOver();
         if (status != ExitStatus.OK.code()) System.exit(status);
         // Returning is cheaper than System.exit, which opens every jar on the class path to look for a logger.
         Thread.ofPlatform().name("exit").daemon().start(Main::exitAfterDelay);
+    }
+
+    private static List<String> argumentsOnWindows(String[] given) {
+        return new PathExpansion(
+                        Path.of(System.getProperty("user.home")), Path.of("").toAbsolutePath())
+                .expandWildcards(WindowsArguments.of(given, System.getenv()));
     }
 
     /** Ends the process if a leftover thread keeps it alive after {@code main} has returned. */
@@ -106,8 +118,10 @@ public final class Main extends GlobalOptions implements Runnable {
 
     /** The command that follows is read before the tracker is joined: where it is wrong, nothing has changed. */
     private static int run(Surroundings surroundings, JoinThen two) {
-        CommandLine following =
-                commandLine(surroundings, two.then()).setExecutionStrategy(parsed -> ExitStatus.OK.code());
+        CommandLine following = commandLine(surroundings, two.then()).setExecutionStrategy(parsed -> {
+            requireSupported(parsed);
+            return ExitStatus.OK.code();
+        });
         int status = following.execute(two.then().toArray(String[]::new));
         if (status != ExitStatus.OK.code()) return status;
         List<String> join = new ArrayList<>(two.joinWith(following.getCommand()));
@@ -143,6 +157,7 @@ public final class Main extends GlobalOptions implements Runnable {
         Optional<CommandLine> explained = parsed.asCommandLineList().stream()
                 .filter(CommandLine::isUsageHelpRequested)
                 .findFirst();
+        if (explained.isEmpty()) requireSupported(parsed);
         if (options.system && explained.isEmpty() && SystemAccount.runs(parsed))
             return SystemAccount.execute(parsed, options, surroundings);
         if (ownsProcess && homeOwner.isEmpty()) homeOwner = HomeOwner.find(surroundings, options);
@@ -158,6 +173,23 @@ public final class Main extends GlobalOptions implements Runnable {
         if (!options.json || explained.isEmpty()) return new CommandLine.RunLast().execute(parsed);
         HelpJson.print(explained.get(), surroundings.out());
         return ExitStatus.OK.code();
+    }
+
+    /** Refuses a feature that Windows lacks, before a join or an agent changes anything. */
+    private static void requireSupported(CommandLine.ParseResult parsed) {
+        if (Ability.SUBSCRIPTIONS.isAvailable() || !parsed.hasSubcommand()) return;
+        String command = parsed.subcommand().commandSpec().name();
+        GlobalOptions options = parsed.commandSpec().commandLine().getCommand();
+        CommandFailure refusal;
+        if (options.system)
+            refusal = new CommandFailure(
+                    ErrorCode.UNSUPPORTED_SYSTEM,
+                    "the system service is not available on Windows",
+                    Advice.of("start your own agent at each login: ").command("service install"));
+        else if (command.equals("subscribe") || command.equals("attach"))
+            refusal = CommandFailure.ofAgent(Subscriptions.unsupported(command));
+        else return;
+        throw new CommandLine.ExecutionException(parsed.commandSpec().commandLine(), refusal.toString(), refusal);
     }
 
     /** Acts once in a process. A shell keeps its streams, because the answers of its commands must not be dropped. */

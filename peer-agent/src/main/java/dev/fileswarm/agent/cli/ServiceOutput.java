@@ -10,8 +10,6 @@ import dev.fileswarm.agent.cli.process.ProcessOutput;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.fleet.serving.ServerOutput;
 import dev.fileswarm.agent.platform.process.StandardStreams;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -34,13 +32,14 @@ final class ServiceOutput {
         if (!(surroundings.out() instanceof ProcessOutput ownOut && surroundings.err() instanceof ProcessOutput ownErr))
             return;
         // The warning about stderr bypasses its buffer, where it could be dropped too.
-        PrintStream directErr = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+        PrintStream directErr =
+                new PrintStream(StandardStreams.current().output(StandardStreams.ERR), true, StandardCharsets.UTF_8);
         Output direct = Output.of(surroundings.with(ownOut, directErr, surroundings.answers()), options);
-        OutputStream err = open(FileDescriptor.err, StandardStreams.ERR, lines -> warn(direct, lines));
+        OutputStream err = open(StandardStreams.ERR, lines -> warn(direct, lines));
         // On a terminal or after 2>&1, one buffer keeps the lines of both streams in order.
         OutputStream out = StandardStreams.current().areOutputsJoined()
                 ? err
-                : open(FileDescriptor.out, StandardStreams.OUT, lines -> warn(Output.of(surroundings, options), lines));
+                : open(StandardStreams.OUT, lines -> warn(Output.of(surroundings, options), lines));
         ownOut.redirect(out);
         ownErr.redirect(err);
         System.setErr(ownErr);
@@ -50,8 +49,8 @@ final class ServiceOutput {
     }
 
     /** A file has no reader to wait for, and gets every line. */
-    private static OutputStream open(FileDescriptor descriptor, int number, LongConsumer onDropped) {
-        OutputStream direct = new FileOutputStream(descriptor);
+    private static OutputStream open(int number, LongConsumer onDropped) {
+        OutputStream direct = StandardStreams.current().output(number);
         if (StandardStreams.current().isRegularFile(number)) return direct;
         DroppingOutput output = DroppingOutput.start(direct, PATIENCE, onDropped);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> output.drain(PATIENCE_AT_EXIT), "drain output"));

@@ -185,13 +185,15 @@ public record HistoryRecorder(
     }
 
     @Override
-    public void pushed(ArtifactVersion version, Path index, Modes modes) {
+    public void pushed(ArtifactVersion version, Path index, Modes modes, AgentListener listener) {
         if (!store.isOn()) return;
         try {
             store.record(version, VersionStep.Holding.WHOLE, index);
             recordModes(version.artifact(), version.number(), modes);
         } catch (IOException e) {
             log.warn("history cannot record {}: {}", version.reference(), e.toString());
+            listener.on(new AgentEvent.Warning("history cannot record " + version.reference()
+                    + ", so this machine may be unable to bring it back: " + e.getMessage()));
         }
     }
 

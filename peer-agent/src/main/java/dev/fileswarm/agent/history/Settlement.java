@@ -18,6 +18,7 @@ import dev.fileswarm.agent.content.tree.displaced.StepProbe;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.history.store.KeptFile;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.platform.files.FileStatus;
@@ -210,8 +211,12 @@ final class Settlement {
 
     /** History links a file that has no writer and no other name, and copies any other. */
     private static boolean take(DiskEntry found, ContentId content, boolean isFinal, Path target) throws IOException {
-        if (isFinal && FileInspector.current().linkCount(found.path()) == 1 && Placement.tryLink(target, found.path()))
+        if (isFinal
+                && FileInspector.current().linkCount(found.path()) == 1
+                && Placement.tryLink(target, found.path())) {
+            FileAccess.current().keepPrivate(target);
             return true;
+        }
         return FileBytes.extract(Stream.of(FileBytes.of(found.path())), content, target);
     }
 
@@ -236,7 +241,7 @@ final class Settlement {
 
     /** Never replaces anything. */
     private void moveOut(Path slot, Path to) throws IOException {
-        Files.move(slot, to);
+        Disk.current().retryWhileOpen(() -> Files.move(slot, to));
         changedFolders.add(Objects.requireNonNull(to.getParent()));
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.offer;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.store.Spellings;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.content.ContentId;
@@ -56,7 +57,7 @@ final class OfferWords {
     }
 
     private List<SharedEntry> meantBy(String word) {
-        return word.startsWith("/") ? at(Path.of(word)) : called(word);
+        return PathNames.current().isAbsolute(word) ? at(Path.of(word)) : called(word);
     }
 
     /** The file, or everything in the folder. */

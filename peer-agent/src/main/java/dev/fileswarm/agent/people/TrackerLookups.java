@@ -152,7 +152,7 @@ public final class TrackerLookups implements LookupService {
     private List<FileRow> addByName(Map<String, OfferedFile> found, String text, @Nullable String owner)
             throws AgentException, IOException {
         try {
-            SafeFileName.chosen(text);
+            SafeFileName.single(text);
         } catch (StoreException e) {
             return List.of(); // no file can have this name
         }

@@ -1,7 +1,21 @@
 package dev.fileswarm.agent.platform;
 
+import java.util.Set;
+
 /** Something that only some platforms can do. Features ask for an ability, and never for a system's name. */
 public enum Ability {
+    /** Stores a file's permission bits, which include the executable bit. */
+    FILE_MODES,
+    /** Creates symbolic links without special rights. */
+    SYMBOLIC_LINKS,
+    /** Stores any name as it is, and joins names with a slash. */
+    POSIX_NAMES,
+    /** Replaces and deletes a file that is open or mapped, and renames its folder. */
+    REPLACING_OPEN_FILES,
+    /** Has {@code sh}, the standard utilities and signals. */
+    POSIX_PROGRAMS,
+    /** Keeps a subscribed folder, which takes links, shared locks on folders, and a shell for hooks. */
+    SUBSCRIPTIONS,
     /** Reads the state, session, signal handlers and sockets of other processes. */
     PROCESS_DETAILS,
 
@@ -31,6 +45,9 @@ public enum Ability {
 
     /** Installs services with systemd. */
     SYSTEMD;
+
+    static final Set<Ability> OF_POSIX =
+            Set.of(FILE_MODES, SYMBOLIC_LINKS, POSIX_NAMES, REPLACING_OPEN_FILES, POSIX_PROGRAMS, SUBSCRIPTIONS);
 
     public boolean isAvailable() {
         return Platform.current().has(this);

@@ -14,7 +14,9 @@ public enum Platform {
     LINUX,
 
     /** Uses only the JDK, {@code sh}, {@code lsof} and {@code flock(2)}. It serves macOS, and every system that has no platform of its own. */
-    POSIX;
+    POSIX,
+    /** Uses the JDK, and kernel32 and advapi32 where that lacks something. */
+    WINDOWS;
 
     public static final String PROPERTY = "fileswarm.platform";
 
@@ -25,8 +27,9 @@ public enum Platform {
         return CURRENT;
     }
 
-    /** Any system can use POSIX, but only Linux has the calls of its platform. Any other request is therefore ignored. */
+    /** Only Linux can run another platform than its own. Any other request is therefore ignored. */
     static Platform choose(String systemName, @Nullable String requested) {
+        if (systemName.startsWith("Windows")) return WINDOWS;
         return systemName.equals("Linux") && !POSIX.toString().equalsIgnoreCase(requested) ? LINUX : POSIX;
     }
 
@@ -38,7 +41,8 @@ public enum Platform {
     public boolean has(Ability ability) {
         return switch (this) {
             case LINUX -> true;
-            case POSIX -> false;
+            case POSIX -> Ability.OF_POSIX.contains(ability);
+            case WINDOWS -> false;
         };
     }
 

@@ -19,5 +19,6 @@ public interface PushHistory {
     void keepSuperseded(LocalFolder folder, Checkout former, Stream<EntryPair> changes)
             throws IOException, InterruptedException;
 
-    void pushed(ArtifactVersion version, Path index, Modes modes);
+    /** Warns the listener if it fails. */
+    void pushed(ArtifactVersion version, Path index, Modes modes, AgentListener listener);
 }

@@ -124,7 +124,7 @@ public final class TreePublisher {
                         push.serve(scan, published);
                     }
                     if (!request.has(Flag.MOVE))
-                        history.pushed(published.version(), push.metadata().index(), scan.modes());
+                        history.pushed(published.version(), push.metadata().index(), scan.modes(), listener);
                     listener.on(new AgentEvent.Published(
                             published.version().reference().toString()));
                     push.flush(published);
@@ -176,7 +176,7 @@ public final class TreePublisher {
         try (KeyedLock.Held _ = folder.lock();
                 Checkout checkout = folder.open().orElse(null);
                 Push push = new Push(trees, formerVersions, request, folder.path(), salt, supervisor, listener)) {
-            ScanResult scan = push.scan(listing, checkout, isDryRun);
+            ScanResult scan = push.scan(checkout == null ? listing : checkout.carryInto(listing), checkout, isDryRun);
             try (ScannedFolder scanned =
                     new ScannedFolder(folder.path(), tagOf(target), scan, push.metadata(), checkout)) {
                 PushReview review = new PushReview(

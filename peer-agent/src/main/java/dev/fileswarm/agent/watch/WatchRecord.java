@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.folder.working.FolderScans;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -203,7 +204,7 @@ record WatchRecord(
 
     /** Whether a word of {@code withdraw} names the folder, the artifact, or the last version. */
     boolean isNamedBy(String word) {
-        if (word.startsWith("/"))
+        if (PathNames.current().isAbsolute(word))
             return settings.folder().startsWith(word) || settings.destination().equals(word);
         return word.equals(last.tree().toString())
                 || settings.artifact().isNamedBy(word)

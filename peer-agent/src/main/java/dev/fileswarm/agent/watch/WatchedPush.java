@@ -231,7 +231,7 @@ final class WatchedPush implements PushSupervisor {
     /** False for a file whose folder was replaced by a link, or whose path has only changed its case. */
     private static boolean isListable(Path file) {
         try (Stream<Path> siblings = Files.list(RealPaths.of(file.resolveSibling(".")))) {
-            return siblings.anyMatch(file::equals);
+            return siblings.map(Path::toString).anyMatch(file.toString()::equals);
         } catch (IOException e) {
             return false;
         }

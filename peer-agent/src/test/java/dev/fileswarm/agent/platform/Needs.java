@@ -6,6 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,6 +21,11 @@ public @interface Needs {
     Ability[] value();
 
     final class Condition implements ExecutionCondition {
+        /** Skips the running test, for a fixture that needs the ability only with some inputs. */
+        public static void assume(Ability ability) {
+            Assumptions.assumeTrue(ability.isAvailable(), "the platform " + Platform.current() + " lacks " + ability);
+        }
+
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             List<Ability> missing = AnnotationSupport.findAnnotation(context.getElement(), Needs.class).stream()

@@ -21,7 +21,11 @@ public @interface OnEveryPlatform {
     final class Platforms implements ArgumentsProvider {
         @Override
         public Stream<Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
-            return Stream.of(Platform.current(), Platform.POSIX).distinct().map(Arguments::of);
+            return Stream.of(
+                            Platform.current(),
+                            Platform.current() == Platform.LINUX ? Platform.POSIX : Platform.current())
+                    .distinct()
+                    .map(Arguments::of);
         }
     }
 }

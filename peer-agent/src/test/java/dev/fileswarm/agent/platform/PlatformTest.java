@@ -13,7 +13,8 @@ class PlatformTest {
         "Linux, posix, POSIX",
         "Mac OS X, , POSIX",
         "Mac OS X, linux, POSIX",
-        "FreeBSD, , POSIX"
+        "FreeBSD, , POSIX",
+        "Windows 11, posix, WINDOWS"
     })
     void linux_has_its_own_platform_unless_posix_is_requested(String system, String requested, Platform chosen) {
         assertThat(Platform.choose(system, requested)).isEqualTo(chosen);

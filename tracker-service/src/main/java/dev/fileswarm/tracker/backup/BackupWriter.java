@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.backup;
 
 import dev.fileswarm.protocol.TrackerFile;
+import dev.fileswarm.tracker.platform.FileAccess;
 import dev.fileswarm.tracker.shared.DurableFiles;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -31,7 +32,9 @@ public final class BackupWriter implements AutoCloseable {
     private Optional<String> cluster = Optional.empty();
 
     public BackupWriter(Path folder) throws IOException {
-        partial = Files.createTempFile(folder, ".", PARTIAL_SUFFIX);
+        partial = Files.createTempFile(
+                folder, ".", PARTIAL_SUFFIX, FileAccess.current().privateFile());
+        FileAccess.current().keepPrivate(partial);
         channel = FileChannel.open(partial, StandardOpenOption.WRITE);
         try {
             out = writeHeader(channel);

@@ -297,8 +297,8 @@ final class Journal implements Effect.Sink {
             return;
         }
         JournalFile old = file;
+        closeQuietly(old); // first, because Windows replaces no open file
         file = compacted.replace(old);
-        closeQuietly(old);
         log.debug("the journal was rewritten: {} bytes became {}", old.bytes(), file.bytes());
     }
 

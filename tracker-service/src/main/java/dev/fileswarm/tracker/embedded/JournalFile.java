@@ -34,6 +34,7 @@ final class JournalFile implements AutoCloseable {
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
                 FileAccess.current().privateFile());
         try {
+            FileAccess.current().keepPrivate(path);
             disk.write(channel, JournalFormat.head(sequenceBefore));
         } catch (IOException | RuntimeException e) {
             channel.close();

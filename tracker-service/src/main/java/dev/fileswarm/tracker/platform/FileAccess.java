@@ -13,6 +13,7 @@ public interface FileAccess {
     static FileAccess of(Platform platform) {
         return switch (platform) {
             case LINUX, POSIX -> new PosixFileAccess();
+            case WINDOWS -> new WindowsFileAccess();
         };
     }
 
@@ -32,4 +33,12 @@ public interface FileAccess {
 
     /** Whether the owner's executable bit is set. The caller's account does not matter. */
     boolean isExecutable(Path file) throws IOException;
+
+    /** Call it after creating a private file or folder. An access control list also gets its folder's entries at first. */
+    default void keepPrivate(Path path) throws IOException {}
+
+    /** The advice for a folder that others can write to. */
+    default String howToMakePrivate() {
+        return "run chmod 700 on it";
+    }
 }

@@ -12,7 +12,9 @@ public enum Platform {
     LINUX,
 
     /** Uses only the JDK. It serves macOS, and every system that has no platform of its own. */
-    POSIX;
+    POSIX,
+    /** Uses the JDK's access control lists. */
+    WINDOWS;
 
     public static final String PROPERTY = "fileswarm.platform";
 
@@ -23,6 +25,7 @@ public enum Platform {
     }
 
     static Platform choose(String systemName, @Nullable String requested) {
+        if (systemName.startsWith("Windows")) return WINDOWS;
         return systemName.equals("Linux") && !POSIX.name().equalsIgnoreCase(requested) ? LINUX : POSIX;
     }
 }

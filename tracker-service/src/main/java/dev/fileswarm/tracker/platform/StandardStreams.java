@@ -12,7 +12,7 @@ public interface StandardStreams {
     static StandardStreams of(Platform platform) {
         return switch (platform) {
             case LINUX -> new LinuxStandardStreams();
-            case POSIX -> new PosixStandardStreams();
+            case POSIX, WINDOWS -> new PosixStandardStreams();
         };
     }
 

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.folder.served.ServedCopyChecks;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.served.WriterCleanup;
 import dev.fileswarm.agent.offer.Shares;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.swarm.library.Library;
@@ -48,7 +49,7 @@ record HeldContent(
                 .filter(word -> !isTree.test(word) || shares.has(word))
                 .toList();
         List<String> ofTrees = words.stream()
-                .filter(word -> word.startsWith("/") || (isTree.test(word) && !shares.has(word)))
+                .filter(word -> PathNames.current().isAbsolute(word) || (isTree.test(word) && !shares.has(word)))
                 .toList();
         List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers));
         List<Share> unwatched = watches.withdraw(ofTrees);

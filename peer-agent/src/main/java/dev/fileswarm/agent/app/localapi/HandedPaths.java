@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.platform.mounts.MountTable;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.platform.process.ProcessPaths;
 import dev.fileswarm.agent.service.GatewayService;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -48,7 +49,7 @@ record HandedPaths(
         try {
             for (Object argument : arguments) {
                 for (String text : pathsIn(call.name(), argument)) {
-                    if (text.startsWith("/")) paths.add(Path.of(text)); // not a bucket
+                    if (PathNames.current().isAbsolute(text)) paths.add(Path.of(text)); // not a bucket
                 }
             }
         } catch (InvalidPathException e) {

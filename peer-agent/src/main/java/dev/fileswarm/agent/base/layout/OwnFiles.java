@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.base.layout;
 
 import dev.fileswarm.protocol.TrackerFile;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -33,7 +34,7 @@ public final class OwnFiles {
     /** Reads the disk only if the path has one of their names. */
     public static boolean isOne(Path path) {
         String text = path.toString(); // several times faster than getFileName, and a scan asks for every entry
-        String name = text.substring(text.lastIndexOf('/') + 1);
+        String name = text.substring(text.lastIndexOf(File.separatorChar) + 1);
         return (isNameInHome(name) && isHome(path.resolveSibling("")))
                 || (OF_TRACKER.contains(name) && isTrackerFolder(path.resolveSibling("")));
     }

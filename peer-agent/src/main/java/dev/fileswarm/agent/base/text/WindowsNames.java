@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class WindowsNames {
     private static final Pattern DEVICE =
-            Pattern.compile("CON|PRN|AUX|NUL|(COM|LPT)[0-9¹²³]", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("CON|CON(IN|OUT)\\$|PRN|AUX|NUL|(COM|LPT)[0-9¹²³]", Pattern.CASE_INSENSITIVE);
 
     private WindowsNames() {}
 

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactFinder;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -52,6 +53,11 @@ public final class ArtifactLookup {
     }
 
     public static Reference parse(String text) {
+        if (!text.startsWith("/") && PathNames.current().isAbsolute(text))
+            throw new CommandFailure(
+                    ErrorCode.BAD_REFERENCE,
+                    text + " is a local path, not an artifact",
+                    "write [OWNER/]NAME[:VERSION or :TAG], such as anna/model:v7");
         try {
             return Reference.parse(text);
         } catch (IllegalArgumentException e) {

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.content.store.PrivateFiles;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.platform.process.Processes;
 import dev.fileswarm.agent.platform.process.Programs;
 import dev.fileswarm.agent.service.AgentService;
@@ -162,12 +163,13 @@ public final class BackgroundAgent {
         PrivateFiles.createFolder(home.file(HomeFile.LOGS));
         // ProcessBuilder would report an unwritable log as a program that cannot be run.
         Files.write(home.file(HomeFile.AGENT_LOG), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        ProcessBuilder builder = new ProcessBuilder(commandLine(invocation, arguments));
+        ProcessBuilder builder = new ProcessBuilder();
         builder.environment().putAll(invocation.surroundings().environment());
         builder.environment()
                 .merge(JAVA_OPTIONS, LOG_MORE, (given, more) -> more + " " + given); // what was given counts
         builder.environment().replaceAll((name, value) -> forAnyFolder(name, value, invocation.surroundings()));
         builder.environment().remove(WriterKey.VARIABLE); // hooks would inherit it
+        builder.command(commandLine(invocation, arguments, builder.environment()));
         builder.directory(home.folder().toFile()); // or it would hold the one where the command was given
         return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
@@ -178,7 +180,7 @@ public final class BackgroundAgent {
 
     /** Makes a path in a variable absolute, since the agent and its hooks work in other folders. */
     static String forAnyFolder(String name, String value, Surroundings surroundings) {
-        boolean isRelative = !value.isEmpty() && !value.startsWith("/") && !value.startsWith("~");
+        boolean isRelative = !value.isEmpty() && !PathNames.current().isAbsolute(value) && !value.startsWith("~");
         return isRelative && name.matches(PATH_VARIABLES)
                 ? surroundings.resolve(Path.of(value)).toString()
                 : value;
@@ -229,17 +231,18 @@ public final class BackgroundAgent {
     }
 
     /** The agent must outlive the command and its terminal. */
-    private static List<String> commandLine(Invocation invocation, List<String> arguments) {
+    private static List<String> commandLine(
+            Invocation invocation, List<String> arguments, Map<String, String> environment) {
         List<String> line = new ArrayList<>();
         String launcher = System.getProperty("fileswarm.launcher");
         if (launcher != null) {
-            line.add(launcher);
+            line.addAll(Programs.current().fileswarm(launcher, arguments, environment));
         } else {
             line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             Class<?> main = invocation.surroundings().program().mainClass();
             line.addAll(List.of(LOG_MORE, "-cp", absoluteClassPath(), main.getName()));
+            line.addAll(arguments);
         }
-        line.addAll(arguments);
         return Programs.current().detached(line);
     }
 

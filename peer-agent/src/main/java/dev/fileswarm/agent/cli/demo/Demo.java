@@ -8,6 +8,7 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PlainFiles;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
@@ -82,23 +83,35 @@ public final class Demo implements AutoCloseable {
 
         boolean isIdentical = shareFile();
 
-        say("", "Anna pushes a folder to three machines, then a small change, and then a bad version.");
-        for (String name : SUBSCRIBERS) subscribe(name);
-        say("", "each adds a hook: --on-update '" + DemoModel.HOOK + "'");
-        isIdentical &= rollOut(model);
-        say(PUBLISHER, model.change());
-        isIdentical &= rollOut(model);
-        isIdentical &= rollOutBadVersion(model);
-
+        boolean showsRollouts = Ability.SUBSCRIPTIONS.isAvailable();
+        if (showsRollouts) {
+            isIdentical &= showRollouts(model);
+        } else {
+            publisher().push(model.path(), Strategy.NONE); // for the guest page
+            say("", "The rest of the demo shows rollouts, which need Linux or macOS.");
+        }
         say(
                 "verified",
                 isIdentical
-                        ? "every copy is byte-identical to Anna's folder"
+                        ? "every copy is byte-identical to Anna's " + (showsRollouts ? "folder" : "file")
                         : "a copy DIFFERS from Anna's folder or file");
         if (showsPages) {
             say("web page", tracker);
             say("Swagger UI", tracker + "/swagger-ui.html");
         }
+        return isIdentical;
+    }
+
+    private boolean showRollouts(DemoModel model)
+            throws IOException, InterruptedException, AgentException, DemoFailure {
+        say("", "Anna pushes a folder to three machines, then a small change, and then a bad version.");
+        for (String name : SUBSCRIBERS) subscribe(name);
+        say("", "each adds a hook: --on-update '" + DemoModel.HOOK + "'");
+
+        boolean isIdentical = rollOut(model);
+        say(PUBLISHER, model.change());
+        isIdentical &= rollOut(model);
+        isIdentical &= rollOutBadVersion(model);
         return isIdentical;
     }
 

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.cli.demo;
 
+import dev.fileswarm.agent.platform.process.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -33,11 +33,9 @@ final class DemoProcess implements AutoCloseable {
     static DemoProcess start(String name, String launcher, Path home, String... arguments) throws IOException {
         Files.createDirectories(home);
         Path log = home.resolve("output.log");
-        List<String> command = new ArrayList<>(List.of(launcher));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true).redirectOutput(log.toFile());
         isolate(builder.environment(), home);
+        builder.command(Programs.current().fileswarm(launcher, List.of(arguments), builder.environment()));
         Process process = builder.start();
         process.getOutputStream().close();
         return new DemoProcess(name, process, log);

@@ -1,11 +1,10 @@
 package dev.fileswarm.agent.cli.process;
 
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.platform.process.ProcessPaths;
 import dev.fileswarm.agent.platform.process.StandardStreams;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.BufferedOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -44,12 +43,13 @@ public record Surroundings(
         StandardStreams streams = StandardStreams.current();
         boolean outIsTerminal = streams.isTerminal(StandardStreams.OUT);
         boolean errIsTerminal = streams.isTerminal(StandardStreams.ERR);
-        PrintStream err = buffered(FileDescriptor.err, StandardStreams.ERR);
+        InputStream in = streams.input();
+        PrintStream err = buffered(StandardStreams.ERR);
         return new Surroundings(
-                buffered(FileDescriptor.out, StandardStreams.OUT),
+                buffered(StandardStreams.OUT),
                 err,
-                System.in,
-                Answers.from(System.in, err, errIsTerminal && streams.isTerminal(StandardStreams.IN)),
+                in,
+                Answers.from(in, err, errIsTerminal && streams.isTerminal(StandardStreams.IN)),
                 System.getenv(),
                 Path.of(System.getProperty("user.home")),
                 Path.of("").toAbsolutePath(),
@@ -89,7 +89,10 @@ public record Surroundings(
 
     /** A path as the person wrote it, made absolute. As for the kernel, {@code LINK/..} is the parent of the link's target. */
     public Path resolve(Path path) {
-        Path resolved = path.isAbsolute() ? path.getRoot() : workingFolder;
+        // On Windows, \a and C:a have a root, and still depend on the working folder.
+        Path resolved = path.getRoot() == null
+                ? workingFolder
+                : workingFolder.resolve(path.getRoot()).toAbsolutePath();
         for (Path name : path) {
             if (name.toString().equals("..") && Files.isSymbolicLink(resolved))
                 resolved = realPath(resolved).orElse(resolved);
@@ -124,10 +127,13 @@ public record Surroundings(
 
     /** What holds a separator is a path; the agent does not know this command's folder. */
     public String absoluteIfPath(String file) {
-        return file.contains("/") ? resolve(Path.of(file)).toString() : file;
+        return PathNames.current().withSlashes(file).contains("/")
+                ? resolve(Path.of(file)).toString()
+                : file;
     }
 
-    private static PrintStream buffered(FileDescriptor descriptor, int number) {
-        return new ProcessOutput(new BufferedOutputStream(new FileOutputStream(descriptor), BUFFER_BYTES), number);
+    private static PrintStream buffered(int number) {
+        return new ProcessOutput(
+                new BufferedOutputStream(StandardStreams.current().output(number), BUFFER_BYTES), number);
     }
 }

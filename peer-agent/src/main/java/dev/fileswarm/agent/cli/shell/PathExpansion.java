@@ -20,13 +20,27 @@ public record PathExpansion(Path userHome, Path workingFolder) {
     private static final Set<String> LOCAL_COMMANDS =
             Set.of("offer", "withdraw", "push", "sync", "id", "verify", "setdir");
 
-    private static final Pattern TILDE = Pattern.compile("^(-[a-z-]+=)?~(?=/|$)");
+    private static final Pattern TILDE = Pattern.compile("^(-[a-z-]+=)?~(?=/|" + Pattern.quote(File.separator) + "|$)");
 
     ShellLine expand(ShellLine line) {
         List<String> words = new ArrayList<>(List.of(line.word(0)));
         for (int i = 1; i < line.size(); i++)
             words.addAll(line.isQuoted(i) ? List.of(line.word(i)) : expand(words, line.word(i)));
         return ShellLine.ofWords(words);
+    }
+
+    /** Expands {@code *} and {@code ?} in a program's arguments, which the shells of Windows leave to it. No file there has them in its name. */
+    public List<String> expandWildcards(List<String> arguments) {
+        if (arguments.stream().noneMatch(LOCAL_COMMANDS::contains)) return arguments;
+        List<String> words = new ArrayList<>();
+        for (String word : arguments) {
+            boolean isOperand = words.stream().anyMatch(LOCAL_COMMANDS::contains)
+                    && !word.startsWith("-")
+                    && !words.getLast().matches("--(exclude|message)|-m");
+            List<String> matches = isOperand && word.matches(".*[*?].*") ? matches(word) : List.of();
+            words.addAll(matches.isEmpty() ? List.of(word) : matches);
+        }
+        return words;
     }
 
     /** Expands a word that follows the given ones. A pattern without a match stays as it is, for the command to report. */
@@ -46,7 +60,7 @@ public record PathExpansion(Path userHome, Path workingFolder) {
 
     private List<String> matches(String pattern) {
         Stream<String> paths = Stream.of("");
-        for (String part : pattern.splitWithDelimiters("/", 0))
+        for (String part : pattern.splitWithDelimiters("/|" + Pattern.quote(File.separator), 0))
             paths = paths.flatMap(parent -> names(parent, part).map(parent::concat));
         return paths.filter(path -> path.endsWith("/")
                         ? file(path).isDirectory()
@@ -66,6 +80,6 @@ public record PathExpansion(Path userHome, Path workingFolder) {
 
     /** Unlike a {@link Path}, a {@link File} accepts any typed text. */
     private File file(String path) {
-        return path.startsWith("/") ? new File(path) : new File(workingFolder.toFile(), path);
+        return new File(path).isAbsolute() ? new File(path) : new File(workingFolder.toFile(), path);
     }
 }

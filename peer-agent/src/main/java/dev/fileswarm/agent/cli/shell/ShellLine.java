@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.shell;
 
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.stream.Collectors;
  * {@code '\''} or as {@code $'...'}, mean the same here.
  */
 public final class ShellLine {
+    /** On Windows it escapes nothing, so that a path can be typed as it is. */
+    private static final boolean IS_BACKSLASH_A_SEPARATOR = File.separatorChar == '\\';
+
     private static final String INNER_APOSTROPHE = "'\\''";
     private static final Pattern OCTAL_WORD =
             Pattern.compile("\\$'((?:[ -~&&[^'\\\\]]|\\\\[0-3][0-7]{2})*+)'(?=\\s|$)");
@@ -145,7 +149,7 @@ public final class ShellLine {
     }
 
     private static boolean isEscape(String text, int at) {
-        if (text.charAt(at) != '\\' || at + 1 == text.length()) return false;
+        if (text.charAt(at) != '\\' || at + 1 == text.length() || IS_BACKSLASH_A_SEPARATOR) return false;
         char next = text.charAt(at + 1);
         return next == '\\' || isQuote(next) || isBlank(next);
     }
@@ -163,6 +167,7 @@ public final class ShellLine {
         boolean isPlain =
                 !word.isEmpty() && word.chars().noneMatch(c -> isBlank((char) c) || c == '\\' || isQuote((char) c));
         if (isPlain) return word;
+        if (IS_BACKSLASH_A_SEPARATOR) return "'" + word.replace("'", INNER_APOSTROPHE) + "'";
         return '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.hash;
 
+import dev.fileswarm.agent.platform.files.FileInspector;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 
 /** Notices that a file was written to, cut or replaced between two moments. */
 final class ChangeGuard {
@@ -21,8 +21,10 @@ final class ChangeGuard {
 
     private final Path file;
     private final BasicFileAttributes attributes;
+    private final Object key;
 
-    private ChangeGuard(Path file, BasicFileAttributes attributes) {
+    private ChangeGuard(Path file, BasicFileAttributes attributes) throws IOException {
+        this.key = keyOf(file, attributes);
         this.file = file;
         this.attributes = attributes;
     }
@@ -51,12 +53,19 @@ final class ChangeGuard {
         } catch (NoSuchFileException e) {
             throw new FileChangingException(file);
         }
-        if (!FileStamp.of(now).equals(stamp()) || !Objects.equals(now.fileKey(), attributes.fileKey())) {
+        if (!FileStamp.of(now).equals(stamp()) || !key.equals(keyOf(file, now))) {
             throw new FileChangingException(file);
         }
     }
 
     private static BasicFileAttributes read(Path file) throws IOException {
         return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** On Windows, the JDK has no key. */
+    private static Object keyOf(Path file, BasicFileAttributes attributes) throws IOException {
+        return attributes.fileKey() != null
+                ? attributes.fileKey()
+                : FileInspector.current().keyOf(file);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.disk.Syncer;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class DurableFiles {
 
     /** Renames in one step. Until the folder is synced, a power cut may undo that. */
     public static void renameUnsynced(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        Disk.current().retryWhileOpen(() -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
     }
 
     /** Deletes a file, if it exists, and returns when the disk has the change. */
@@ -104,6 +105,7 @@ public final class DurableFiles {
                 ".tmp",
                 FileAccess.current().privateFile(file));
         try {
+            FileAccess.current().keepPrivate(temporary);
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
                 while (bytes.hasRemaining()) channel.write(bytes);

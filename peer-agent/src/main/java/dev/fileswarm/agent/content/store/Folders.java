@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.platform.disk.Disk;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -58,7 +59,7 @@ public final class Folders {
     private static void deleteOnceReleased(Path path) throws IOException {
         for (int pauses = 0; ; pauses++) {
             try {
-                Files.deleteIfExists(path);
+                Disk.current().delete(path);
                 return;
             } catch (DirectoryNotEmptyException e) {
                 if (pauses == MAX_RELEASE_PAUSES) throw e;

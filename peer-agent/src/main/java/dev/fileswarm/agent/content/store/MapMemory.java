@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.platform.Ability;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,9 @@ sealed interface MapMemory extends AutoCloseable {
     static MapMemory of(FileChannel file, long sizeBytes) throws IOException {
         Arena arena = Arena.ofShared();
         try {
+            // The file is deleted while it is open, which Windows refuses if it is mapped.
+            if (!Ability.REPLACING_OPEN_FILES.isAvailable() && sizeBytes <= WriteThrough.MAX_CHOSEN_BYTES)
+                return WriteThrough.read(arena, file, sizeBytes);
             try {
                 return new Mapped(arena, file.map(FileChannel.MapMode.READ_WRITE, 0, sizeBytes, arena));
             } catch (IOException | UnsupportedOperationException e) {
@@ -61,6 +65,9 @@ sealed interface MapMemory extends AutoCloseable {
 
     /** A private copy. It is written on a thread of its own, since an interrupt would close the file and drop its lock. */
     record WriteThrough(Arena arena, MemorySegment bytes, FileChannel file, StoreThread thread) implements MapMemory {
+        /** The resume data of 8 TiB. A larger copy is made only if there is no other way. */
+        static final int MAX_CHOSEN_BYTES = 64 << 20;
+
         private static final int IO_BYTES = 1 << 20;
 
         static WriteThrough read(Arena arena, FileChannel file, long sizeBytes) throws IOException {

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.model.ScopedContent;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.hash.HashProgress;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -11,7 +12,6 @@ import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
@@ -315,7 +315,7 @@ public final class PartFile implements AutoCloseable {
                     .sum();
             if (!DiskRoom.fits(folder, missingBytes - writtenBytes)) {
                 // A file system without sparse files, such as exFAT, has already allocated the missing chunks.
-                long allocatedBytes = DiskUsage.allocatedBytes(names.data())
+                long allocatedBytes = Disk.current().allocatedBytes(names.data())
                         - content.layout().lengthOf(held());
                 DiskRoom.require(folder, missingBytes - Math.max(writtenBytes, allocatedBytes));
             }
@@ -443,7 +443,7 @@ public final class PartFile implements AutoCloseable {
                 state = State.FINISHED;
                 flusher.stop();
                 DurableFiles.syncFolder(names.target().getParent());
-                Files.deleteIfExists(names.map());
+                Disk.current().delete(names.map());
             } catch (IOException e) {
                 throw isGone() ? deleted(e) : Failures.of(e, "finish", names.target());
             }

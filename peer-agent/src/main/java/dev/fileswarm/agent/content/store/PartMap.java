@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.store;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
@@ -96,7 +97,8 @@ final class PartMap implements AutoCloseable {
     private static void lock(Path path, FileChannel channel) throws IOException {
         FileLock lock;
         try {
-            lock = channel.tryLock();
+            long start = Disk.current().lockStart();
+            lock = channel.tryLock(start, Long.MAX_VALUE - start, /* shared= */ false);
         } catch (OverlappingFileLockException e) {
             throw locked(path, "this process");
         } catch (ClosedChannelException | FileLockInterruptionException e) {
@@ -138,6 +140,7 @@ final class PartMap implements AutoCloseable {
      */
     private void initialise(MapHeader header) throws IOException {
         channel.truncate(0);
+        if (layout.totalBytes() > MAX_WRITTEN_BYTES) Disk.current().makeSparse(path);
         write(ByteBuffer.allocate(1), layout.totalBytes() - 1);
         long writtenBytes = Math.min(layout.totalBytes(), MAX_WRITTEN_BYTES);
         for (long at = 0; at < writtenBytes; at += ZERO_BYTES) {

@@ -71,8 +71,8 @@ public final class Permissions {
         return mode & (~GROUP | ((mode & OTHERS) << 3));
     }
 
-    /** The attribute that creates a file or a folder with this mode, less the umask. */
-    public static FileAttribute<?> attribute(int mode) {
+    /** The attributes that create a file or a folder with this mode, less the umask. */
+    public static FileAttribute<?>[] attribute(int mode) {
         return FILES.initialPermissions(mode);
     }
 }

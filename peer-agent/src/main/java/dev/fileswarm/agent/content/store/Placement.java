@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.platform.disk.Disk;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -17,7 +18,7 @@ public final class Placement {
     public static void replacing(Path from, Path to) throws IOException {
         if (Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) throw exists(to);
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            Disk.current().retryWhileOpen(() -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
         } catch (AtomicMoveNotSupportedException e) {
             copyAndRename(from, to);
         }
@@ -55,7 +56,7 @@ public final class Placement {
             moveWhereThereAreNoLinks(from, to);
             return;
         }
-        Files.delete(from);
+        Disk.current().delete(from);
     }
 
     /** Creates a hard link. Returns false if the file system refuses it. */
@@ -80,7 +81,7 @@ public final class Placement {
 
     private static void moveWhereThereAreNoLinks(Path from, Path to) throws IOException {
         try {
-            Files.move(from, to);
+            Disk.current().retryWhileOpen(() -> Files.move(from, to));
         } catch (FileAlreadyExistsException e) {
             throw exists(to);
         }

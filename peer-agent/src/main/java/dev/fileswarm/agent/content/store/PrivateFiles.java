@@ -13,6 +13,7 @@ public final class PrivateFiles {
         if (Files.isDirectory(folder)) return;
         try {
             Files.createDirectories(folder, FileAccess.current().privateFolder(folder));
+            FileAccess.current().keepPrivate(folder);
         } catch (IOException e) {
             throw StoreException.of(e, "make", folder);
         }

@@ -26,13 +26,19 @@ public final class SafeFileName {
 
     /** A name that this peer's user chose: one path element. @return the name */
     public static String chosen(String name) throws StoreException {
+        Optional<String> problem = PathNames.current().problemWith(single(name));
+        if (problem.isPresent()) throw refused(name, problem.get());
+        return name;
+    }
+
+    /** One path element on any system. This one may store it under another {@linkplain PathNames#spell spelling}. @return the name */
+    public static String single(String name) throws StoreException {
         if (name.isEmpty()) throw refused(name, "it is empty");
         if (name.equals(".") || name.equals("..")) throw refused(name, "it names a folder");
         if (name.indexOf('/') >= 0) throw refused(name, "it contains \"/\"");
         if (name.chars().anyMatch(Character::isISOControl)) throw refused(name, "it contains control characters");
         if (utf8Length(name) > MAX_BYTES) throw refused(name, "it is longer than " + MAX_BYTES + " bytes");
-        Optional<String> problem = PathNames.current().problemWith(name);
-        if (problem.isPresent()) throw refused(name, problem.get());
+
         return name;
     }
 
@@ -41,7 +47,7 @@ public final class SafeFileName {
      * docs/internals/file-name-vectors.txt. @return the name
      */
     public static String offered(String name) throws StoreException {
-        chosen(name);
+        single(name);
         if (LINE_ENDS.matcher(name).find()) throw refused(name, "it contains control characters");
         if (TURNING.matcher(name).find()) throw refused(name, "it contains bidirectional control characters");
         if (!SEEN.matcher(name).find()) throw refused(name, "it has no visible characters");

@@ -1,19 +1,18 @@
 package dev.fileswarm.agent.content.store;
 
 import dev.fileswarm.agent.platform.disk.Syncer;
+import dev.fileswarm.agent.platform.files.FileInspector;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.util.HashSet;
 import java.util.Objects;
@@ -210,8 +209,7 @@ public final class SteadyFile implements AutoCloseable {
     }
 
     private static Object keyOf(Path path) throws IOException {
-        return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
-                .fileKey();
+        return FileInspector.current().keyOf(path);
     }
 
     @Override

@@ -83,7 +83,7 @@ public record Umask(int bits) {
         FileAccess.current().setPermissions(folder, ALL & ~bits);
     }
 
-    FileAttribute<?> forNewFile() {
+    FileAttribute<?>[] forNewFile() {
         return FileAccess.current().initialPermissions(PLAIN & ~bits);
     }
 }

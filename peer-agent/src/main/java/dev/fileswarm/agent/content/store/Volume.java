@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.store;
 
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import java.io.IOException;
@@ -18,7 +19,7 @@ public final class Volume {
     /** Forbidden on FAT, exFAT and most SMB shares. Those mounted through FUSE do not reveal their type, so each is tried. */
     private static final String UNPORTABLE_CHARACTERS = "\\:*?\"<>|";
 
-    private static final Set<String> FAT_TYPES = Set.of("vfat", "msdos", "msdosfs");
+    private static final Set<String> FAT_TYPES = Set.of("vfat", "msdos", "msdosfs", "FAT", "FAT32");
     private static final long FAT_MAX_FILE_BYTES = (4L << 30) - 1;
 
     private final Path folder;
@@ -33,6 +34,7 @@ public final class Volume {
 
     /** Fails if a name, or a relative path, has a character that the file system forbids. */
     public void requireName(String name) throws IOException {
+        if (!Ability.POSIX_NAMES.isAvailable()) return; // such a character is stored as another
         for (int i = 0; i < UNPORTABLE_CHARACTERS.length(); i++) {
             char character = UNPORTABLE_CHARACTERS.charAt(i);
             if (name.indexOf(character) < 0 || !forbidden.computeIfAbsent(character, this::forbids)) continue;

@@ -1,9 +1,10 @@
 package dev.fileswarm.agent.content.tree;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.fileswarm.agent.platform.disk.Disk;
+import dev.fileswarm.agent.platform.disk.SeekableFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ final class PositionalFile implements Closeable {
     private static final long UNKNOWN = -1;
 
     @GuardedBy("this")
-    private final RandomAccessFile file;
+    private final SeekableFile file;
 
     /** The file's pointer, which saves a seek when one access follows another. */
     @GuardedBy("this")
@@ -29,19 +30,19 @@ final class PositionalFile implements Closeable {
     @GuardedBy("this")
     private long aheadPosition;
 
-    private PositionalFile(RandomAccessFile file) {
+    private PositionalFile(SeekableFile file) {
         this.file = file;
     }
 
     static PositionalFile openReadOnly(Path path) throws IOException {
         // Fails with the typed exceptions of java.nio.file, such as NoSuchFileException.
         path.getFileSystem().provider().checkAccess(path, AccessMode.READ);
-        return new PositionalFile(new RandomAccessFile(path.toFile(), "r"));
+        return new PositionalFile(Disk.current().open(path, /* isWritable= */ false));
     }
 
     /** Opens a file for reading and writing, creating it if it is missing. */
     static PositionalFile open(Path path) throws IOException {
-        return new PositionalFile(new RandomAccessFile(path.toFile(), "rw"));
+        return new PositionalFile(Disk.current().open(path, /* isWritable= */ true));
     }
 
     /** Fills the array as far as the file reaches, and returns the number of bytes read. */
@@ -92,7 +93,7 @@ final class PositionalFile implements Closeable {
     }
 
     synchronized void sync() throws IOException {
-        file.getFD().sync();
+        file.sync();
     }
 
     @Override

@@ -4,6 +4,8 @@ import dev.fileswarm.agent.content.hash.ContentHasher;
 import dev.fileswarm.agent.content.hash.FileChangingException;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.platform.disk.Disk;
+import dev.fileswarm.agent.platform.disk.SeekableFile;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -11,7 +13,6 @@ import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -60,10 +61,11 @@ final class AlreadyThere {
     }
 
     private static Integer lastByte(Path target) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(target.toFile(), "r")) {
+        try (SeekableFile file = Disk.current().open(target, /* isWritable= */ false)) {
             if (file.length() == 0) return null;
             file.seek(file.length() - 1);
-            return file.read();
+            byte[] last = new byte[1];
+            return file.read(last, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(last[0]);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.download.job;
 
 import dev.fileswarm.agent.content.store.Spellings;
 import dev.fileswarm.agent.download.partial.FormerFiles;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ContentId;
@@ -79,7 +80,8 @@ final class JobSelector {
     }
 
     private static boolean matches(Path target, String fileName, String content, String name) {
-        if (name.startsWith("/")) return target.equals(Path.of(name).normalize());
+        if (PathNames.current().isAbsolute(name))
+            return target.equals(Path.of(name).normalize());
         if (Spellings.of(name).contains(fileName)) return true;
 
         return ContentId.looksLikePrefix(name) && content.startsWith(name);

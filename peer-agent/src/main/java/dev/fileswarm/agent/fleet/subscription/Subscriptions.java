@@ -16,6 +16,7 @@ import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.fleet.subscription.folder.TreeAccess;
 import dev.fileswarm.agent.fleet.subscription.folder.VersionHolds;
 import dev.fileswarm.agent.fleet.subscription.worker.FolderWorker;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -167,6 +168,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
 
     @Override
     public synchronized void subscribe(Subscription given) throws AgentException, IOException, InterruptedException {
+        if (!Ability.SUBSCRIPTIONS.isAvailable()) throw unsupported("subscribe");
         requireOpen();
         dismissKilled(given);
         Subscription subscription = list.withFormerUmask(given);
@@ -360,5 +362,12 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
         } finally {
             if (wasInterrupted) Thread.currentThread().interrupt();
         }
+    }
+
+    /** The refusal of a command that needs {@link Ability#SUBSCRIPTIONS}. */
+    public static AgentException unsupported(String command) {
+        return ErrorCode.UNSUPPORTED_SYSTEM.exception(
+                command + " is not available on Windows",
+                Advice.of("to keep a folder up to date, use: ").command("sync FOLDER OWNER/NAME"));
     }
 }

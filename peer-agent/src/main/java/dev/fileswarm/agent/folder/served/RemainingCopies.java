@@ -27,7 +27,7 @@ public final class RemainingCopies {
             throws IOException {
         Set<String> references = withdrawn.stream().map(Share::name).collect(Collectors.toSet());
         List<Path> paths = Stream.concat(
-                        words.stream().filter(word -> word.startsWith("/")),
+                        words.stream().filter(word -> PathNames.current().isAbsolute(word)),
                         withdrawn.stream().map(Share::path))
                 .map(Path::of)
                 .toList();

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.folder.working.FolderEvent;
 import dev.fileswarm.agent.folder.working.KnownVersion;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
@@ -16,6 +17,7 @@ import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.Scope;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -235,14 +237,14 @@ public record ServedCopy(
 
     /** Whether a word of {@code withdraw} names this copy: exactly, by a path above it, or by the artifact's bare name. */
     boolean isNamedBy(String word) {
-        if (word.startsWith("/")) return Path.of(path).startsWith(word);
+        if (PathNames.current().isAbsolute(word)) return Path.of(path).startsWith(word);
         return isNamedExactlyBy(word) || artifact.isNamedBy(word) || isPrivateOfferOf(word);
     }
 
     private boolean isPrivateOfferOf(String fileName) {
         return origin == Origin.PUSHED
                 && scopeId != null
-                && path.endsWith("/" + fileName)
+                && path.endsWith(File.separator + fileName)
                 && OfferNames.isArtifactOf(fileName, artifact.name().value());
     }
 

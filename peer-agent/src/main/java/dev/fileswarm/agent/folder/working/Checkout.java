@@ -11,6 +11,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.content.tree.staging.UpdateRules;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -117,6 +118,11 @@ public final class Checkout implements Closeable {
     public void beginUpdate(Part part, Path index) throws IOException {
         copy.beginUpdate(part, index);
         isUpdating = true;
+    }
+
+    /** Lets a scan of the folder take from the base what this system's disks cannot hold. */
+    public ScanOptions carryInto(ScanOptions options) {
+        return Ability.FILE_MODES.isAvailable() ? options : options.carrying(base.entries());
     }
 
     /** The options under which a file counts as added. */

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.folder.working;
 
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.protocol.name.ArtifactId;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public interface SubscribedFolders {
 
     /** Whether the path is the folder with a subscription's records and logs. Reads the disk only if it has that name. */
     static boolean isState(Path path) {
-        return path.toString().endsWith("/.fileswarm")
+        return path.toString().endsWith(File.separator + ".fileswarm")
                 && (Files.exists(path.resolve("lock")) || Files.exists(path.resolve("state.json")));
     }
 

@@ -138,6 +138,15 @@ public final class WorkingCopies {
         }
     }
 
+    /** Opens the last used record of a real path as it is. */
+    public Optional<Checkout> openLatest(Path path) throws IOException {
+        WorkingCopy latest = current().stream()
+                .filter(copy -> copy.path().equals(path))
+                .findFirst()
+                .orElse(null);
+        return latest == null ? Optional.empty() : Optional.of(new Checkout(latest));
+    }
+
     /** Opens the intact records of an artifact as they are. */
     public List<Checkout> openAll(ArtifactId artifact) {
         List<Checkout> opened = new ArrayList<>();

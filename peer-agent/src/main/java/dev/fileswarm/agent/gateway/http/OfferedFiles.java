@@ -116,7 +116,7 @@ public final class OfferedFiles {
     private static List<String> namesFor(String word) {
         if (ContentId.looksLikePrefix(word) && word.contains("-")) return List.of();
         try {
-            SafeFileName.chosen(word);
+            SafeFileName.single(word);
             return Spellings.of(word);
         } catch (StoreException e) {
             return List.of();

@@ -7,6 +7,8 @@ import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.protocol.content.TreeId;
@@ -66,11 +68,15 @@ final class HistoryFolder {
     /** Gives a durable file a name in this folder, in one step. */
     void link(Path file, String id) throws IOException {
         PrivateFiles.createFolder(path);
+        // A file that is already there may be open under another name.
+        if (!Ability.REPLACING_OPEN_FILES.isAvailable()
+                && Files.exists(fileOf(id))
+                && Files.mismatch(file, fileOf(id)) < 0) return;
         Path next = path.resolve("next");
-        Files.deleteIfExists(next);
+        Disk.current().delete(next);
         Placement.linkOrCopy(file, next);
         DurableFiles.renameUnsynced(next, fileOf(id));
-        Files.deleteIfExists(next); // renaming onto another name of the same file leaves both
+        Disk.current().delete(next); // renaming onto another name of the same file leaves both
     }
 
     /** Makes a version the last one, and deletes the index that this makes needless. */

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.disk.FolderSync;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
@@ -27,6 +28,8 @@ import java.util.TreeMap;
 public final class KnownPeers {
     /** What is of interest is ASCII; what else stands there stays as it is. */
     private static final Charset ANY_BYTES = StandardCharsets.ISO_8859_1;
+
+    private static final long LOCK_START = Disk.current().lockStart();
 
     private final Path file;
 
@@ -60,7 +63,7 @@ public final class KnownPeers {
         Files.createDirectories(file.toAbsolutePath().getParent());
         try (FileChannel channel = FileChannel.open(
                         file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-                FileLock _ = channel.lock()) {
+                FileLock _ = channel.lock(LOCK_START, Long.MAX_VALUE - LOCK_START, /* shared= */ false)) {
             Optional<PeerKey> pinnedMeanwhile = find(lines(), trackerId, name);
             if (pinnedMeanwhile.isPresent()) return pinnedMeanwhile.get();
             String line = (endsInLine(channel) ? "" : "\n") + trackerId + " " + name + " " + key + "\n";

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.peer.transport;
 
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,13 +60,15 @@ public final class FileModes {
             return; // the folder is read-only or full, which the caller's own write reports better
         }
         try {
+            FILES.keepPrivate(probe);
             if (!isOpenToOthers(probe)) return;
         } finally {
             Files.delete(probe);
         }
         throw new UnusableFileException(
                 "the volume of " + folder + " does not support file permissions, so other users could read your key",
-                "use --home DIR on another volume, or mount this one with umask=077",
+                "use --home DIR on another volume"
+                        + (Ability.FILE_MODES.isAvailable() ? ", or mount this one with umask=077" : ""),
                 null);
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.peer.transport;
 
 import dev.fileswarm.agent.base.disk.FolderSync;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -84,6 +85,7 @@ final class IdentityFile {
                     fresh,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     FileAccess.current().privateFile(folder))) {
+                FileAccess.current().keepPrivate(fresh);
                 ByteBuffer bytes = ByteBuffer.wrap(pem.getBytes(StandardCharsets.US_ASCII));
                 while (bytes.hasRemaining()) channel.write(bytes);
                 channel.force(true);
@@ -119,10 +121,12 @@ final class IdentityFile {
         FileModes.undoFsGroup(file);
         if (!FileModes.isOpenToOthers(file)) return;
         FileModes.requireSupported(file.toAbsolutePath().getParent());
-        String permissions = FileAccess.format(FileAccess.current().modeOf(file));
+        String permissions = Ability.FILE_MODES.isAvailable()
+                ? " (" + FileAccess.format(FileAccess.current().modeOf(file)) + ")"
+                : "";
         throw new UnusableFileException(
-                "the key in " + file + " is accessible to other users (" + permissions + ")",
-                "if nobody has copied it: chmod 600 " + file,
+                "the key in " + file + " is accessible to other users" + permissions,
+                "if nobody has copied it: " + FileAccess.current().commandToMakePrivate(file),
                 null);
     }
 

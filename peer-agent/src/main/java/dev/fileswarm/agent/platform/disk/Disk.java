@@ -2,6 +2,7 @@ package dev.fileswarm.agent.platform.disk;
 
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.NavigableMap;
 
@@ -10,10 +11,16 @@ import java.util.NavigableMap;
  * always safe: a file has no holes, it cannot be cloned, and another machine may change it. Thread-safe.
  */
 public interface Disk {
+    /** A rename or a deletion. */
+    interface Change {
+        void run() throws IOException;
+    }
+
     static Disk of(Platform platform) {
         return switch (platform) {
             case LINUX -> LinuxDisk.INSTANCE;
             case POSIX -> PosixDisk.INSTANCE;
+            case WINDOWS -> WindowsDisk.INSTANCE;
         };
     }
 
@@ -47,4 +54,32 @@ public interface Disk {
 
     /** The longest path that system calls accept, in UTF-8. */
     int maxPathBytes();
+
+    /** Runs a change. Where an open file can block it, it is tried again for a moment. */
+    default void retryWhileOpen(Change change) throws IOException {
+        change.run();
+    }
+
+    /** Deletes a file or an empty folder, if it exists. A read-only or briefly open file is no obstacle. */
+    default void delete(Path path) throws IOException {
+        Files.deleteIfExists(path);
+    }
+
+    /** Lets the unwritten parts of a file take no room, on a system that needs to be told. */
+    default void makeSparse(Path file) {}
+
+    /** Opens a file that may be renamed and deleted while it is open. A writable one is created if it is missing. */
+    default SeekableFile open(Path file, boolean isWritable) throws IOException {
+        return new JdkFile(file, isWritable);
+    }
+
+    /** Where the lock on a file starts, which reaches to {@link Long#MAX_VALUE}. Such a lock keeps no reader from the file's bytes. */
+    default long lockStart() {
+        return 0;
+    }
+
+    /** The bytes that are allocated to a file, or to a folder and its contents; 0 if that cannot be measured. */
+    default long allocatedBytes(Path path) {
+        return DiskUsage.allocatedBytes(path);
+    }
 }

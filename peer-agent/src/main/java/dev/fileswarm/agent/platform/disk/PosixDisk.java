@@ -11,13 +11,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Uses only the JDK. */
-final class PosixDisk implements Disk {
+class PosixDisk implements Disk {
     static final Disk INSTANCE = new PosixDisk();
 
     /** PATH_MAX without the terminator. */
     private static final int MAX_PATH_BYTES = Platform.isMac() ? 1023 : 4095;
-
-    private PosixDisk() {}
 
     @Override
     public NavigableMap<Long, Long> holesOf(Path file, long minBytes) {

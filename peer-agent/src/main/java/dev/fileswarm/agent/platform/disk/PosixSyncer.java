@@ -5,10 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Uses only the JDK. It does not run {@code sync}, which on macOS returns before the data is written, and reports no errors. */
-final class PosixSyncer implements Syncer {
+class PosixSyncer implements Syncer {
     static final Syncer INSTANCE = new PosixSyncer();
-
-    private PosixSyncer() {}
 
     @Override
     public Batch newBatch() {

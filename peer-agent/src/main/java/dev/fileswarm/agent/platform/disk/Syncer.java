@@ -26,6 +26,7 @@ public interface Syncer {
         return switch (platform) {
             case LINUX -> LinuxSyncer.INSTANCE;
             case POSIX -> PosixSyncer.INSTANCE;
+            case WINDOWS -> WindowsSyncer.INSTANCE;
         };
     }
 

@@ -19,6 +19,7 @@ public interface FileAccess {
         return switch (platform) {
             case LINUX -> LinuxFileAccess.INSTANCE;
             case POSIX -> PosixFileAccess.INSTANCE;
+            case WINDOWS -> WindowsFileAccess.INSTANCE;
         };
     }
 
@@ -41,6 +42,25 @@ public interface FileAccess {
     /** Like {@link #privateFile}, for a folder. */
     FileAttribute<?>[] privateFolder(Path path);
 
+    /** For a folder whose files are later moved out. It is private, unless the files would take that with them. */
+    default FileAttribute<?>[] stagingFolder(Path path) {
+        return privateFolder(path);
+    }
+
+    /**
+     * Keeps a path private that was just created so, or linked into a private folder. Modes need nothing more. An access control list
+     * must not inherit, and applies to a file whatever its folder allows.
+     */
+    default void keepPrivate(Path path) throws IOException {}
+
+    /** Gives a file that was just moved the access that its new folder passes on, on a system where the folder does not guard it. */
+    default void inheritFromFolder(Path file) throws IOException {}
+
+    /** The command with which a user makes a file private. */
+    default String commandToMakePrivate(Path file) {
+        return "chmod 600 " + file;
+    }
+
     /** Lets only the owner read and write a file or a socket. */
     void makePrivate(Path file) throws IOException;
 
@@ -53,8 +73,8 @@ public interface FileAccess {
     /** Lets the owner write to the file. Leaves a symbolic link alone. */
     void makeWritable(Path file) throws IOException;
 
-    /** The attribute that creates a file or a folder with these permissions, less the umask. */
-    FileAttribute<?> initialPermissions(int permissions);
+    /** The attributes that create a file or a folder with these permissions, less the umask. */
+    FileAttribute<?>[] initialPermissions(int permissions);
 
     int modeOf(Path path, LinkOption... options) throws IOException;
 

@@ -13,6 +13,7 @@ public interface FileInspector {
         return switch (platform) {
             case LINUX -> LinuxFileInspector.INSTANCE;
             case POSIX -> PosixFileInspector.INSTANCE;
+            case WINDOWS -> WindowsFileInspector.INSTANCE;
         };
     }
 
@@ -39,4 +40,7 @@ public interface FileInspector {
 
     /** Whether another program receives what is written to the path. */
     boolean isPipeOrSocket(Path path) throws IOException;
+
+    /** Equal for the names of one file, and different for a file that has replaced it. Follows no link at the end of the path. */
+    Object keyOf(Path path) throws IOException;
 }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.platform.files;
 
+import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.LinkOption;
@@ -27,12 +28,14 @@ public record FileStatus(Kind kind, int mode, long device, int links, FileIdenti
         FOLDER,
         FILE,
         LINK,
-        /** A socket, a device or a named pipe. */
+        /** A socket, a device, a named pipe, or a junction of Windows. */
         SPECIAL
     }
 
     public static FileStatus of(Path path, LinkOption... options) throws IOException {
-        return Stat.read(path, options);
+        return Platform.current() == Platform.WINDOWS
+                ? WindowsFileInspector.statusOf(path, options)
+                : Stat.read(path, options);
     }
 
     public static FileStatus of(int mode, long device, int links, FileIdentity identity) {

@@ -43,7 +43,7 @@ class PosixFileAccess implements FileAccess {
     }
 
     private FileAttribute<?>[] ifHasOwners(Path path, int permissions) {
-        return hasOwners(path) ? new FileAttribute<?>[] {initialPermissions(permissions)} : new FileAttribute<?>[0];
+        return hasOwners(path) ? initialPermissions(permissions) : new FileAttribute<?>[0];
     }
 
     private static boolean hasOwners(Path path) {
@@ -72,8 +72,10 @@ class PosixFileAccess implements FileAccess {
     }
 
     @Override
-    public FileAttribute<?> initialPermissions(int permissions) {
-        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(FileAccess.format(permissions)));
+    public FileAttribute<?>[] initialPermissions(int permissions) {
+        return new FileAttribute<?>[] {
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(FileAccess.format(permissions)))
+        };
     }
 
     @Override

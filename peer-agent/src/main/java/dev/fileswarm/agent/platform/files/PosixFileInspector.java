@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Uses the JDK's {@code unix} attribute view. */
@@ -42,5 +43,13 @@ class PosixFileInspector implements FileInspector {
     public boolean isPipeOrSocket(Path path) throws IOException {
         int type = (int) Files.getAttribute(path, "unix:mode") & S_IFMT;
         return type == S_IFIFO || type == S_IFSOCK;
+    }
+
+    @Override
+    public Object keyOf(Path path) throws IOException {
+        return Objects.requireNonNullElse(
+                Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                        .fileKey(),
+                "unknown");
     }
 }

@@ -13,6 +13,7 @@ public interface SymbolicLinks {
         return switch (platform) {
             case LINUX -> LinuxSymbolicLinks.INSTANCE;
             case POSIX -> PosixSymbolicLinks.INSTANCE;
+            case WINDOWS -> (_, _) -> {};
         };
     }
 
@@ -20,6 +21,9 @@ public interface SymbolicLinks {
         return of(Platform.current());
     }
 
-    /** Replaces nothing, and fails with the exceptions of {@link java.nio.file.Files#createSymbolicLink}. */
+    /**
+     * Replaces nothing, and fails with the exceptions of {@link java.nio.file.Files#createSymbolicLink}. Does nothing on a platform without
+     * {@link dev.fileswarm.agent.platform.Ability#SYMBOLIC_LINKS}, where a tree's links exist only in its index.
+     */
     void create(Path link, String target) throws IOException;
 }

@@ -13,6 +13,7 @@ public interface MountTable {
         return switch (platform) {
             case LINUX -> LinuxMountTable.read();
             case POSIX -> new PosixMountTable();
+            case WINDOWS -> new WindowsMountTable();
         };
     }
 

@@ -9,12 +9,13 @@ import java.util.Optional;
  *
  * <p>A tree's path is the same on every system: names joined by {@code /}, and empty for the root. A name may hold any other character
  * but NUL, including {@code \} and {@code :}. The conversion keeps case and Unicode normalization, and its two directions undo each other.
- * It makes no system call, and does not check a path: the reader of an index has refused absolute paths and {@code ..} before.
+ * It does not check a path: the reader of an index has refused absolute paths and {@code ..} before.
  */
 public interface PathNames {
     static PathNames of(Platform platform) {
         return switch (platform) {
             case LINUX, POSIX -> VerbatimNames.INSTANCE;
+            case WINDOWS -> EscapedNames.INSTANCE;
         };
     }
 
@@ -35,4 +36,13 @@ public interface PathNames {
 
     /** Says why this system would take a single name, used as it is, for something other than a file of that name. */
     Optional<String> problemWith(String name);
+
+    /** How a new file is named on disk that has this name in a tree or on another machine. */
+    String spell(String name);
+
+    /** Whether a word of the user's is an absolute path of this system, and so no name or reference. */
+    boolean isAbsolute(String text);
+
+    /** A path of this system as text, with a slash for each separator. */
+    String withSlashes(String text);
 }

@@ -1,18 +1,11 @@
 package dev.fileswarm.agent.platform.names;
 
-import dev.fileswarm.agent.base.text.WindowsNames;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** For systems that spell a path as a tree does. Windows has no platform of its own, so its special names are refused here. */
+/** For systems that spell a path as a tree does. */
 final class VerbatimNames implements PathNames {
-    static final VerbatimNames INSTANCE = new VerbatimNames(System.getProperty("os.name", ""));
-
-    private final boolean isWindows;
-
-    VerbatimNames(String systemName) {
-        this.isWindows = systemName.startsWith("Windows");
-    }
+    static final VerbatimNames INSTANCE = new VerbatimNames();
 
     @Override
     public Path locate(Path folder, String treePath) {
@@ -25,12 +18,22 @@ final class VerbatimNames implements PathNames {
     }
 
     @Override
+    public String spell(String name) {
+        return name;
+    }
+
+    @Override
     public Optional<String> problemWith(String name) {
-        if (!isWindows) return Optional.empty();
-        if (name.chars().anyMatch(WindowsNames::isForbidden))
-            return Optional.of("it contains a character that Windows does not allow");
-        if (WindowsNames.isDevice(name)) return Optional.of("it names a device on Windows");
-        if (WindowsNames.losesLastCharacter(name)) return Optional.of("Windows drops its last character");
         return Optional.empty();
+    }
+
+    @Override
+    public boolean isAbsolute(String text) {
+        return text.startsWith("/");
+    }
+
+    @Override
+    public String withSlashes(String text) {
+        return text;
     }
 }

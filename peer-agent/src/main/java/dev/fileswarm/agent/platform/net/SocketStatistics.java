@@ -9,7 +9,7 @@ public interface SocketStatistics {
     static SocketStatistics of(Platform platform) {
         return switch (platform) {
             case LINUX -> KernelRoundTrip::leastNanos;
-            case POSIX -> _ -> OptionalLong.empty();
+            case POSIX, WINDOWS -> _ -> OptionalLong.empty();
         };
     }
 

@@ -9,6 +9,7 @@ public interface Host {
         return switch (platform) {
             case LINUX -> LinuxHost.INSTANCE;
             case POSIX -> PosixHost.INSTANCE;
+            case WINDOWS -> WindowsHost.INSTANCE;
         };
     }
 

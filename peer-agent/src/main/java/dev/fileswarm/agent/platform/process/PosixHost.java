@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Identifies a host by a process that runs on it: another host has no process with the same pid and start time. The name would not do,
  * because a Mac changes it with the network.
  */
-final class PosixHost implements Host {
+class PosixHost implements Host {
     static final Host INSTANCE = new PosixHost();
 
     private static final Pattern LOOPBACK_ID = Pattern.compile("process ([0-9]{1,18}) [0-9]+");

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.platform.process;
 
+import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ public final class ProcessPaths {
     /** The path must be absolute, and need not exist. */
     public static boolean isPerProcess(Path path) {
         try {
-            return isPerProcess(path, MAX_LINKS);
+            return Platform.current() != Platform.WINDOWS && isPerProcess(path, MAX_LINKS);
         } catch (IOException e) {
             return false; // the code that opens the path reports this
         }

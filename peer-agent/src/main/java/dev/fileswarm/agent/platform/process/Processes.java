@@ -11,6 +11,7 @@ public interface Processes {
         return switch (platform) {
             case LINUX -> LinuxProcesses.INSTANCE;
             case POSIX -> PosixProcesses.INSTANCE;
+            case WINDOWS -> WindowsProcesses.INSTANCE;
         };
     }
 

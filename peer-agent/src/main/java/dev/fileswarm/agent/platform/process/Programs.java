@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds the command lines that start other programs. The caller chooses their folder, variables and streams. */
 public interface Programs {
@@ -12,6 +13,7 @@ public interface Programs {
         return switch (platform) {
             case LINUX -> LinuxPrograms.INSTANCE;
             case POSIX -> PosixPrograms.INSTANCE;
+            case WINDOWS -> WindowsPrograms.INSTANCE;
         };
     }
 
@@ -30,6 +32,11 @@ public interface Programs {
 
     /** Runs a program under a soft limit on open files, as the shell prints it. An invalid limit is ignored. */
     List<String> withOpenFileLimit(String limit, List<String> program);
+
+    /** Runs Fileswarm as its launcher does. The started process is the JVM. The variables must be the new process's, and may be changed. */
+    default List<String> fileswarm(String launcher, List<String> arguments, Map<String, String> environment) {
+        return Stream.concat(Stream.of(launcher), arguments.stream()).toList();
+    }
 
     /** Runs a program that outlives this process and its terminal. The started process is the program itself. */
     List<String> detached(List<String> program);

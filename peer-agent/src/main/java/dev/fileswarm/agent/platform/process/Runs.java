@@ -12,6 +12,7 @@ interface Runs {
         return switch (platform) {
             case LINUX -> LinuxRuns.INSTANCE;
             case POSIX -> PosixRuns.INSTANCE;
+            case WINDOWS -> WindowsProcesses.INSTANCE;
         };
     }
 

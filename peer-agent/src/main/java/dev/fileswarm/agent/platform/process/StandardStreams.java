@@ -1,6 +1,10 @@
 package dev.fileswarm.agent.platform.process;
 
 import dev.fileswarm.agent.platform.Platform;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 
 /** Tells where the standard streams of this process lead. A stream is named by its descriptor. */
 public interface StandardStreams {
@@ -12,6 +16,7 @@ public interface StandardStreams {
         return switch (platform) {
             case LINUX -> LinuxStandardStreams.INSTANCE;
             case POSIX -> PosixStandardStreams.INSTANCE;
+            case WINDOWS -> WindowsStandardStreams.INSTANCE;
         };
     }
 
@@ -31,4 +36,14 @@ public interface StandardStreams {
 
     /** Whether {@link #OUT} and {@link #ERR} lead to the same place, as on a terminal or after {@code 2>&1}. */
     boolean areOutputsJoined();
+
+    /** Takes UTF-8 for {@link #OUT} or {@link #ERR}, without a buffer. */
+    default OutputStream output(int descriptor) {
+        return new FileOutputStream(descriptor == OUT ? FileDescriptor.out : FileDescriptor.err);
+    }
+
+    /** What a person types arrives in UTF-8. */
+    default InputStream input() {
+        return System.in;
+    }
 }

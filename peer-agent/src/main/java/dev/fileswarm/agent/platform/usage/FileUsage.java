@@ -27,6 +27,7 @@ public interface FileUsage {
         return switch (platform) {
             case LINUX -> LinuxFileUsage.HAS_PROC ? new LinuxFileUsage() : of(Platform.POSIX);
             case POSIX -> new PosixFileUsage(Lsof.INSTALLED);
+            case WINDOWS -> new WindowsFileUsage();
         };
     }
 
@@ -37,7 +38,12 @@ public interface FileUsage {
     /** Whether another process has the file open for writing. */
     Answer isOpenForWriting(Path file);
 
-    /** The same for a hard link of a file whose former path has just been replaced. */
+    /** Whether a program has the file open so that the system refuses to rename it. A brief use is waited for. */
+    default boolean blocksRename(Path file) {
+        return false;
+    }
+
+    /** Like {@link #isOpenForWriting(Path)}, for a hard link of a file whose former path has just been replaced. */
     default Answer isOpenForWriting(Path file, Path formerPath) {
         return isOpenForWriting(file);
     }

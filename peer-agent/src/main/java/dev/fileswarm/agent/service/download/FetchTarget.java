@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.protocol.name.PeerName;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public record FetchTarget(
 
     /** Under a name that another member has chosen, which is refused if it could hide or escape the folder. */
     public static FetchTarget ofForeignName(Path folder, String name, boolean force) throws StoreException {
-        return new FetchTarget(folder, SafeFileName.foreign(name), force);
+        return new FetchTarget(folder, PathNames.current().spell(SafeFileName.foreign(name)), force);
     }
 
     FetchTarget withUmask(Umask mask) {

@@ -64,6 +64,7 @@ public enum ErrorCode {
     ROOT_REQUIRED(Kind.NOT_ALLOWED, "The system service needs root"),
     LINGER_REFUSED(Kind.NOT_ALLOWED, "The service needs permission to start at boot"),
     NO_SYSTEMD(Kind.FAILED, "systemd is missing"),
+    UNSUPPORTED_SYSTEM(Kind.FAILED, "This operating system lacks the feature"),
     MISSING_TOOL(Kind.FAILED, "A system tool is missing"),
     SERVICE_FAILED(Kind.FAILED, "`systemctl` or the service failed"),
     NO_LAUNCHER(Kind.FAILED, "The jar was started without its launcher"),

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.swarm.serve;
 
 import dev.fileswarm.agent.content.store.SteadyFile;
+import dev.fileswarm.agent.platform.Ability;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,8 +70,9 @@ final class OpenFiles implements AutoCloseable {
         opened.readers = 1;
         List<Entry> unused;
         synchronized (this) {
-            Entry other = entries.putIfAbsent(path, opened);
-            if (other != null) opened.isDropped = true; // this one is closed after its only reader
+            // Where an open file would block its owner's save, none is kept.
+            if (!Ability.REPLACING_OPEN_FILES.isAvailable() || entries.putIfAbsent(path, opened) != null)
+                opened.isDropped = true; // this one is closed after its only reader
             unused = dropUnused();
         }
         close(unused);

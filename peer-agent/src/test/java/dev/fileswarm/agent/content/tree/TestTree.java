@@ -3,7 +3,11 @@ package dev.fileswarm.agent.content.tree;
 import static dev.fileswarm.protocol.content.ChunkLayout.BLOCK_BYTES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.SymbolicLinks;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
@@ -15,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -222,15 +225,16 @@ public final class TestTree {
     public Path writeFolder(Path root) throws IOException {
         Path realRoot = Files.createDirectories(root).toRealPath();
         for (Entry entry : ordered()) {
-            Path path = realRoot.resolve(new String(entry.path(), UTF_8));
+            Path path = PathNames.current().locate(realRoot, new String(entry.path(), UTF_8));
+            if (entry.kind() == 'l') Needs.Condition.assume(Ability.SYMBOLIC_LINKS);
+            if (entry.kind() == 'x') Needs.Condition.assume(Ability.FILE_MODES);
             if (!path.getParent().toRealPath().startsWith(realRoot)) throw new IOException(path + " is outside");
             switch (entry.kind()) {
                 case 'd' -> Files.createDirectory(path);
                 case 'l' -> SymbolicLinks.current().create(path, new String(entry.data(), UTF_8));
                 default -> {
                     Files.write(Files.createFile(path), entry.data());
-                    String mode = entry.kind() == 'x' ? "rwxr-xr-x" : "rw-r--r--";
-                    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
+                    FileAccess.current().setMode(path, entry.kind() == 'x' ? 0755 : 0644);
                 }
             }
         }

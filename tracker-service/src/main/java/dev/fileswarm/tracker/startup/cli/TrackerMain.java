@@ -1,8 +1,13 @@
 package dev.fileswarm.tracker.startup.cli;
 
+import dev.fileswarm.protocol.WindowsArguments;
+import dev.fileswarm.tracker.platform.Platform;
+import dev.fileswarm.tracker.platform.StandardStreams;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.failure.StartFailures;
+import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 
 /** The executable: {@code tracker} and {@code store}. */
@@ -18,7 +23,15 @@ public final class TrackerMain implements Runnable {
     private CommandLine.Model.CommandSpec spec;
 
     public static void main(String[] arguments) {
-        System.exit(commandLine().execute(arguments));
+        System.exit(commandLine()
+                .execute(Platform.current() == Platform.WINDOWS ? prepareOnWindows(arguments) : arguments));
+    }
+
+    /** Returns the arguments. The JDK would write to a pipe or a file in the system's code page. */
+    private static String[] prepareOnWindows(String[] given) {
+        if (!StandardStreams.current().isOutputTerminal())
+            System.setOut(new PrintStream(System.out, /* autoFlush= */ true, StandardCharsets.UTF_8));
+        return WindowsArguments.of(given, System.getenv()).toArray(String[]::new);
     }
 
     static CommandLine commandLine() {

@@ -35,7 +35,7 @@ public record DataFolder(Path path) {
     private static void create(Path path) throws IOException {
         if (Files.isDirectory(path)) return;
         if (path.getParent() != null) Files.createDirectories(path.getParent());
-        Files.createDirectory(path, ACCESS.privateFolder());
+        ACCESS.keepPrivate(Files.createDirectory(path, ACCESS.privateFolder()));
     }
 
     /** Whenever Kubernetes mounts a volume for a pod with fsGroup, it gives each folder setgid and all rights for that group. */
@@ -60,7 +60,8 @@ public record DataFolder(Path path) {
     private static void refuseIfOthersCanWrite(Path path) throws IOException {
         if (ACCESS.isWritableByOthers(path))
             throw StartFailure.failed("other users can write to the data folder " + path
-                    + " and could replace its keys; run chmod 700 on it, or choose a new folder, such as --data "
+                    + " and could replace its keys; " + ACCESS.howToMakePrivate()
+                    + ", or choose a new folder, such as --data "
                     + path.resolve("tracker"));
     }
 
@@ -97,7 +98,7 @@ public record DataFolder(Path path) {
         Path unfinished = Path.of(file + TrackerFile.NEW_SUFFIX);
         try {
             Files.deleteIfExists(unfinished);
-            Files.createFile(unfinished, ACCESS.privateFile());
+            ACCESS.keepPrivate(Files.createFile(unfinished, ACCESS.privateFile()));
             Files.writeString(unfinished, text);
             DurableFiles.replace(unfinished, file);
         } catch (IOException e) {

@@ -21,6 +21,7 @@ import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.fleet.subscription.SubscriptionList;
 import dev.fileswarm.agent.peer.transport.FileModes;
+import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.QuotaAdvice;
@@ -182,7 +183,10 @@ final class Examination {
             if (!Files.isRegularFile(secret) || !FileModes.isOpenToOthers(secret)) continue;
             if (secret.equals(home.file(HomeFile.CONFIG)) && invocation.config().mayBePublic()) continue;
             return Finding.wrong(
-                    "home", secret + " can be read by others", "it may hold a secret", "chmod 600 " + secret);
+                    "home",
+                    secret + " can be read by others",
+                    "it may hold a secret",
+                    FileAccess.current().commandToMakePrivate(secret));
         }
         for (Path folder : List.of(home.folder(), home.file(HomeFile.LOGS), home.file(HomeFile.STORE))) {
             if (!Files.exists(folder) || (Files.isDirectory(folder) && Files.isWritable(folder))) continue;

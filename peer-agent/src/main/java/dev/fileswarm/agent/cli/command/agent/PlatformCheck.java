@@ -34,6 +34,23 @@ record PlatformCheck(Platform platform, FileUsage usage) {
                     "this platform does not show the sockets of other processes",
                     "start the server with exec, so that it is the only process"));
 
+    private static final List<Gap> GAPS_OF_WINDOWS = List.of(
+            new Gap(
+                    Ability.MAPPED_FILES,
+                    "a push can miss what a program has written through a memory map",
+                    "Windows may leave the times of such a file as they are",
+                    "close the program, and push with --rehash"),
+            new Gap(
+                    Ability.FILE_MODES,
+                    "a push does not warn of a file that fewer accounts may read than its folder",
+                    "access control lists are not compared",
+                    "list such files in .fileswarmignore"),
+            new Gap(
+                    Ability.SYMBOLIC_LINKS,
+                    "the symbolic links of a folder are not created here",
+                    "Windows reserves that for administrators; a push keeps them",
+                    "open the files that they lead to"));
+
     static PlatformCheck current() {
         return new PlatformCheck(Platform.current(), FileUsage.current());
     }
@@ -49,7 +66,7 @@ record PlatformCheck(Platform platform, FileUsage usage) {
                                         "get can replace a file that a program is writing, and subscriptions keep their old versions",
                                         problem,
                                         "install lsof if it is missing; if it is slow, unmount the network shares that no longer answer")));
-        for (Gap gap : GAPS) {
+        for (Gap gap : platform == Platform.WINDOWS ? GAPS_OF_WINDOWS : GAPS) {
             if (!platform.has(gap.ability()))
                 findings.add(Finding.caution(GUARD, gap.what(), gap.why(), gap.whatToTry()));
         }

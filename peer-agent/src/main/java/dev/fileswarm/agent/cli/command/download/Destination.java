@@ -6,11 +6,13 @@ import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.platform.process.ProcessPaths;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -33,7 +35,7 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         Path base = surroundings.resolve(into == null ? Path.of("") : into);
         if (meansStdout(output)) return new Destination(base, null, /* isStdout= */ true);
         if (output == null) return onDisk(base, null);
-        if (into != null && output.startsWith("/")) {
+        if (into != null && PathNames.current().isAbsolute(output)) {
             throw CommandFailure.usage(
                     "an absolute path for -o cannot be combined with --into",
                     "leave out --into, or make the path relative");
@@ -41,15 +43,20 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
         if (MissingPath.isUndecodable(output)) throw invalidOutput("the path given for -o is not valid UTF-8");
         if (output.chars().anyMatch(Character::isISOControl))
             throw invalidOutput("the path given for -o contains control characters");
-        Path path = surroundings.resolve(base.resolve(output));
-        String last = output.substring(output.lastIndexOf('/') + 1);
-        if (output.endsWith("/") || last.equals(".") || last.equals("..")) return onDisk(path, null);
+        String last = output.substring(PathNames.current().withSlashes(output).lastIndexOf('/') + 1);
         try {
+            if (last.isEmpty() || last.equals(".") || last.equals(".."))
+                return onDisk(surroundings.resolve(base.resolve(output)), null);
             SafeFileName.chosen(last);
+            return onDisk(
+                    Objects.requireNonNull(
+                            surroundings.resolve(base.resolve(output)).getParent()),
+                    last);
         } catch (StoreException e) {
             throw invalidOutput(e.problem());
+        } catch (InvalidPathException e) {
+            throw invalidOutput("the path given for -o is invalid: " + e.getReason());
         }
-        return onDisk(Objects.requireNonNull(path.getParent()), last);
     }
 
     /** Saving to such a path would replace the file that standard output is redirected to. */
@@ -78,7 +85,7 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
      * has chosen is not, since that member could otherwise direct the download out of the folder.
      */
     Path locate(String fileName, boolean isTyped) {
-        Path path = folder.resolve(fileName);
+        Path path = name == null ? PathNames.current().locate(folder, fileName) : folder.resolve(fileName);
         if (isStdout || !isTyped || !Files.isSymbolicLink(path)) return path;
         requireNoSpecialFile(path);
         try {

@@ -25,7 +25,7 @@ record GuestLinkTarget(Invocation invocation, String text) {
     private static final Pattern LOCAL_PATH = Pattern.compile("(?s)\\.{1,2}|\\.{0,2}/.*|[^/]*/");
 
     void requireWellFormed() {
-        if (!LOCAL_PATH.matcher(text).matches()
+        if (!isLocalPath()
                 && text.indexOf('/') != text.lastIndexOf('/')
                 && PathReference.tryParse(text).isEmpty())
             throw CommandFailure.usage(
@@ -36,7 +36,7 @@ record GuestLinkTarget(Invocation invocation, String text) {
     GuestLinkRequest request(TreesService trees, long lifetimeSeconds, boolean follows)
             throws AgentException, IOException {
         String reference = text;
-        if (LOCAL_PATH.matcher(text).matches()) {
+        if (isLocalPath()) {
             reference = ofLocalPath(trees, follows);
         } else if (PathReference.tryParse(text).isEmpty()) {
             try {
@@ -54,11 +54,16 @@ record GuestLinkTarget(Invocation invocation, String text) {
 
     /** {@code OWNER/NAME} looks like a relative path, which the user may have meant. */
     AgentException explain(AgentException failure) {
-        return failure.is(ErrorCode.ARTIFACT_NOT_FOUND)
-                        && !LOCAL_PATH.matcher(text).matches()
-                        && Files.exists(localPath())
+        return failure.is(ErrorCode.ARTIFACT_NOT_FOUND) && !isLocalPath() && Files.exists(localPath())
                 ? failure.reworded(String.valueOf(failure.getMessage()), Advice.didYouMean(ShellWord.of("./" + text)))
                 : failure;
+    }
+
+    /** No reference has a backslash as its separator. */
+    private boolean isLocalPath() {
+        return LOCAL_PATH.matcher(text).matches()
+                || PathNames.current().isAbsolute(text)
+                || !PathNames.current().withSlashes(text).equals(text);
     }
 
     private Path localPath() {

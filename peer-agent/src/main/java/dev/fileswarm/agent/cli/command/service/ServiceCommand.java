@@ -9,8 +9,9 @@ import dev.fileswarm.agent.cli.command.service.manager.SystemTools;
 import dev.fileswarm.agent.cli.command.service.manager.Unit;
 import dev.fileswarm.agent.cli.command.service.systemd.SystemAccount;
 import dev.fileswarm.agent.cli.command.service.systemd.UserUnit;
+import dev.fileswarm.agent.cli.command.service.windows.LoginScript;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ import picocli.CommandLine;
         footer = {
             "",
             "The service belongs to your account and runs this home's agent. With --system it is the machine's"
-                    + " service, which has its own account. On macOS it starts at login, and there is no system service.",
+                    + " service, which has its own account. On macOS and Windows it starts at login, and there is no system service.",
             "",
             "Examples:",
             "  fileswarm service install",
@@ -97,9 +98,11 @@ public final class ServiceCommand extends CommandGroup {
         Service service() throws IOException, InterruptedException {
             Installation installation = Installation.of(System.getProperties());
             if (!invocation().options().system) {
-                Unit unit = Ability.SYSTEMD.isAvailable()
-                        ? UserUnit.of(surroundings(), home(), installation)
-                        : new LaunchAgent(surroundings(), home(), installation);
+                Unit unit = switch (Platform.current()) {
+                    case LINUX -> UserUnit.of(surroundings(), home(), installation);
+                    case POSIX -> new LaunchAgent(surroundings(), home(), installation);
+                    case WINDOWS -> new LoginScript(invocation(), installation);
+                };
                 return new Service(unit, invocation());
             }
             SystemTools tools = new SystemTools(surroundings().environment());

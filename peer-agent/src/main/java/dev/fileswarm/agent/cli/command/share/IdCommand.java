@@ -1,15 +1,20 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
+import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
+import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.FolderScans;
+import dev.fileswarm.agent.folder.working.WorkingCopies;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ContentId;
@@ -85,7 +90,15 @@ public final class IdCommand extends Command {
             throw CommandFailure.usage(
                     "cannot choose the chunks of a folder: " + folder, "leave out --chunks and --chunk-size");
         }
-        ScanResult tree = LocalTrees.scan(local, options.withExcludes(scan.excludeIn(local, this)), output());
+        ScanResult tree;
+        try (Checkout checkout = Ability.FILE_MODES.isAvailable()
+                ? null
+                : WorkingCopies.read(home().file(HomeFile.STORE))
+                        .openLatest(RealPaths.of(local))
+                        .orElse(null)) {
+            ScanOptions own = options.withExcludes(scan.excludeIn(local, this));
+            tree = LocalTrees.scan(local, checkout == null ? own : checkout.carryInto(own), output());
+        }
         output().line(tree.id() + "  " + Printable.of(folder.toString()));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("folder", folder);

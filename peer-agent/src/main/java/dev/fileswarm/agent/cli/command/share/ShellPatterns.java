@@ -26,7 +26,7 @@ record ShellPatterns(Path folder, Surroundings surroundings, Consumer<String> wa
     String translate(String pattern) {
         if (pattern.startsWith("!")) return "!" + translate(pattern.substring(1));
         // A bare name matches at every depth already.
-        if (pattern.startsWith("*") || !pattern.matches("(?s).*/.+")) return pattern;
+        if (pattern.startsWith("*") || !PathNames.current().withSlashes(pattern).matches("(?s).*/.+")) return pattern;
         try {
             Path path = surroundings
                     .resolve(Tilde.expand(Path.of(pattern), surroundings))
@@ -35,7 +35,8 @@ record ShellPatterns(Path folder, Surroundings surroundings, Consumer<String> wa
             if (inside == null || matchesAnything(pattern)) return pattern;
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS))
                 inside = GLOB_CHARACTER.matcher(inside).replaceAll("\\\\$0");
-            String anchored = "/" + inside + (pattern.endsWith("/") ? "/" : "");
+            String anchored =
+                    "/" + inside + (PathNames.current().withSlashes(pattern).endsWith("/") ? "/" : "");
             if (!matchesAnything(anchored))
                 warnings.accept("--exclude " + TreePaths.quote(pattern) + " matches nothing; check its spelling");
             return anchored;
@@ -60,7 +61,7 @@ record ShellPatterns(Path folder, Surroundings surroundings, Consumer<String> wa
         for (String name : pattern.split("/", -1)) {
             if (name.equals("..")) return false;
             if (GLOB_CHARACTER.matcher(name).find()) break;
-            start = start.resolve(name).normalize();
+            start = PathNames.current().locate(start, name).normalize();
         }
         if (!Files.exists(start, LinkOption.NOFOLLOW_LINKS)) return false;
         PathFilter filter = PathFilter.of(List.of(pattern), List.of());

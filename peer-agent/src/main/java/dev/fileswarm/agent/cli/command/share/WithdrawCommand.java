@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.folder.served.NamedTrees;
 import dev.fileswarm.agent.folder.served.RemainingCopies;
 import dev.fileswarm.agent.offer.StoredShares;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -101,7 +102,7 @@ public final class WithdrawCommand extends Command {
         List<String> references = new ArrayList<>();
         for (String word : files) {
             List<FolderStatus> folders =
-                    meant(word).startsWith("/") ? agent.trees().foldersAt(meant(word)) : List.of();
+                    PathNames.current().isAbsolute(meant(word)) ? agent.trees().foldersAt(meant(word)) : List.of();
             folders.forEach(folder -> references.add(folder.artifact().toString()));
             if (!folders.isEmpty()) continue;
             if (ArtifactLookup.tryParse(word)
@@ -165,7 +166,7 @@ public final class WithdrawCommand extends Command {
     private List<Advice> stillServed(List<Share> withdrawn) throws IOException {
         List<String> words = files.stream()
                 .map(this::meant)
-                .map(word -> withdrawn.isEmpty() && !word.startsWith("/") ? meant("./" + word) : word)
+                .map(word -> withdrawn.isEmpty() && !PathNames.current().isAbsolute(word) ? meant("./" + word) : word)
                 .toList();
         return RemainingCopies.describe(home().file(HomeFile.STORE), words, withdrawn);
     }
@@ -249,7 +250,7 @@ public final class WithdrawCommand extends Command {
             Path here = surroundings().resolve(Path.of(file));
             if (!file.isEmpty() && Files.isDirectory(here))
                 return RealPaths.of(here).toString();
-            if (file.contains("/") && Files.isRegularFile(here))
+            if (PathNames.current().withSlashes(file).contains("/") && Files.isRegularFile(here))
                 return Objects.requireNonNull(here.getParent())
                         .toRealPath()
                         .resolve(here.getFileName())

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.cli.shell.Shell;
 import dev.fileswarm.agent.cli.shell.ShellCompletion;
 import dev.fileswarm.agent.cli.values.Arguments;
 import dev.fileswarm.agent.cli.values.ValueWords;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +152,7 @@ final class LineCompletion implements ShellCompletion {
     }
 
     private List<Suggestion> localFiles(String word, boolean foldersOnly) {
-        int slash = word.lastIndexOf('/');
+        int slash = Math.max(word.lastIndexOf('/'), word.lastIndexOf(File.separatorChar));
         String folder = word.substring(0, slash + 1);
         try {
             Path listed = shell.surroundings().resolve(Arguments.path(folder.isEmpty() ? "." : folder));

@@ -1,7 +1,10 @@
 package dev.fileswarm.agent.content.tree.compare;
 
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /** What a folder has at one path of a tree, which may be nothing. A file is hashed at most once. Not thread-safe. */
 public final class DiskEntry {
+    private static final FileStatus CARRIED_LINK = FileStatus.of(0120777, 0, 1, new FileIdentity(0, 0, 0, 1));
+
     private final Path path;
     private final @Nullable FileStatus status;
     private final boolean isBelowReplacedFolder;
     private final TreeEntry.@Nullable File recorded;
     private final FolderComparer.Hasher hasher;
     private Optional<ContentId> content;
+    private @Nullable String carriedTarget;
 
     DiskEntry(
             Path path,
@@ -31,6 +37,13 @@ public final class DiskEntry {
         this.recorded = recorded;
         this.hasher = hasher;
         this.content = Optional.ofNullable(recorded).map(TreeEntry.File::content);
+    }
+
+    /** A link of the base that this system has not created. It counts as unchanged while nothing else has its path. */
+    static DiskEntry ofCarried(Path path, TreeEntry.Link link, FolderComparer.Hasher hasher) {
+        DiskEntry entry = new DiskEntry(path, CARRIED_LINK, /* isBelowReplacedFolder= */ false, null, hasher);
+        entry.carriedTarget = link.target();
+        return entry;
     }
 
     public Path path() {
@@ -65,7 +78,9 @@ public final class DiskEntry {
     }
 
     public boolean hasModeOf(TreeEntry entry) {
-        return !(entry instanceof TreeEntry.File file) || file.isExecutable() == status().isExecutable();
+        return !(entry instanceof TreeEntry.File file)
+                || !Ability.FILE_MODES.isAvailable()
+                || file.isExecutable() == status().isExecutable();
     }
 
     /** Compares the type, and a file's size or a link's target. Reads no file. */
@@ -76,7 +91,11 @@ public final class DiskEntry {
             case TreeEntry.Link link ->
                 exists()
                         && status().kind() == FileStatus.Kind.LINK
-                        && Files.readSymbolicLink(path).toString().equals(link.target());
+                        && link.target()
+                                .equals(
+                                        carriedTarget != null
+                                                ? carriedTarget
+                                                : PathNames.current().treePath(Files.readSymbolicLink(path)));
             case TreeEntry.File file -> isFile() && status().identity().sizeBytes() == file.sizeBytes();
         };
     }

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.hash.ParallelMap;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -113,6 +114,8 @@ public final class FolderComparer {
     }
 
     private DiskEntry describe(EntryPair pair, Path path, @Nullable FileStatus status) throws IOException {
+        if (status == null && pair.former() instanceof TreeEntry.Link link && !Ability.SYMBOLIC_LINKS.isAvailable())
+            return DiskEntry.ofCarried(path, link, hasher);
         TreeEntry.File recorded = status != null
                         && pair.former() instanceof TreeEntry.File file
                         && identities.vouchFor(file, status.identity())

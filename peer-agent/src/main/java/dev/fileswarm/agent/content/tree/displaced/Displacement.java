@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.DesktopFiles;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.FileStatus;
@@ -117,6 +118,7 @@ public final class Displacement {
             if (found != null && found.kind() != FileStatus.Kind.FOLDER) return change.replace(found, inheritance);
             if (found != null && !deleteIfAbandoned(change.path)) change.nameAsConflict();
             change.create();
+            if (change.next instanceof TreeEntry.File) FileAccess.current().inheritFromFolder(change.path);
             return true;
         });
     }
@@ -208,6 +210,10 @@ public final class Displacement {
         }
 
         boolean replace(FileStatus found, Inheritance inheritance) throws IOException {
+            if (next instanceof TreeEntry.Link && !Ability.SYMBOLIC_LINKS.isAvailable()) {
+                moveAside();
+                return true;
+            }
             Journal.Slot slot = takeSlot();
             Path spare = slot.file().resolveSibling(INCOMING);
             bringTo(spare);
@@ -249,7 +255,7 @@ public final class Displacement {
                         StepProbe.step(path);
                         if (!tryCreateLink()) Files.move(source, path);
                     }
-                    if (isBrought) Files.deleteIfExists(source); // later, that would change the ctime
+                    if (isBrought) Disk.current().delete(source); // later, that would change the ctime
                 }
             }
             isCreated = true;
@@ -264,7 +270,7 @@ public final class Displacement {
         private void bringTo(Path spare) throws IOException {
             if (source.equals(spare)) return;
             StepProbe.step(path);
-            Files.deleteIfExists(spare);
+            Disk.current().delete(spare);
             if (next instanceof TreeEntry.Link link) SymbolicLinks.current().create(spare, link.target());
             else if (!Placement.tryLink(spare, source)) Placement.replacing(source, spare);
             source = spare;
@@ -275,7 +281,7 @@ public final class Displacement {
             Path copy = ConflictNames.beside(
                     path, journal.terms().label(), journal.terms().sharesCopies());
             StepProbe.step(path);
-            Files.move(path, copy);
+            Disk.current().retryWhileOpen(() -> Files.move(path, copy));
             setAside.add(PathNames.current().treePath(journal.root(), copy));
         }
 

@@ -48,7 +48,7 @@ final class FolderWalk {
             entry(path, location, status);
         }
 
-        /** An entry whose name is not valid UTF-8. It comes out of order, and is not entered. */
+        /** An entry whose name is not valid UTF-8, or that this system takes for something else. It comes out of order, and is not entered. */
         void invalidName(String lossyPath, Path location) throws IOException;
 
         /** An entry that is not part of the tree. It is not entered. */
@@ -143,7 +143,8 @@ final class FolderWalk {
                     throw ScanException.overLimit(folder, "it has more than " + TreeLimits.MAX_ENTRIES + " entries");
                 }
                 Path name = child.getFileName();
-                if (isValidText(name)) {
+                if (isValidText(name)
+                        && PathNames.current().problemWith(name.toString()).isEmpty()) {
                     into.add(PathNames.current().treePath(name));
                 } else {
                     visit(child, PathNames.current().treePath(name), /* isNameValid= */ false, FROM_DISK, exclusions);

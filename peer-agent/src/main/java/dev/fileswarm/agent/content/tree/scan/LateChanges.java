@@ -11,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -22,6 +24,7 @@ import java.util.zip.CRC32C;
 final class LateChanges {
     private final Source source;
     private final ScanOptions options;
+    private final Set<String> carried = new HashSet<>();
     private long listedChecksum;
     private long currentChecksum;
     private PathSample found = PathSample.NONE;
@@ -34,6 +37,11 @@ final class LateChanges {
     /** Takes every path that the listing sees, even one that it leaves out. */
     void noteListed(String path) {
         listedChecksum += checksumOf(path);
+    }
+
+    /** Takes a link that is in the draft, and not on disk. */
+    void noteCarried(String path) {
+        carried.add(path);
     }
 
     /** Call this once, after the files are read. */
@@ -62,8 +70,9 @@ final class LateChanges {
     private OptionalLong examine(TreeEntry entry) throws IOException {
         try {
             if (entry instanceof TreeEntry.Link link
-                    && !Files.readSymbolicLink(source.locate(link.path()))
-                            .toString()
+                    && !carried.contains(link.path())
+                    && !PathNames.current()
+                            .treePath(Files.readSymbolicLink(source.locate(link.path())))
                             .equals(link.target())) return OptionalLong.empty();
             return OptionalLong.of(entry instanceof TreeEntry.Folder ? checksumOfChildren(entry.path()) : 0);
         } catch (FileSystemException e) {

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeLimits;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.files.FileStatus;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The first pass of a scan. It writes a draft: an index with placeholders for the hashes. The draft fixes the body's layout,
@@ -45,6 +47,7 @@ final class Listing implements FolderWalk.Visitor {
     private final MissingShards shards = new MissingShards();
     private final LateChanges lateChanges;
     private final SecondLook secondLook;
+    private final CarriedEntries carried;
     private final BitSet keyless = new BitSet();
     private final Modes.Builder modes = new Modes.Builder();
     /** The folders that lead to the current entry, outermost first. */
@@ -68,6 +71,7 @@ final class Listing implements FolderWalk.Visitor {
         this.secrets = secrets;
         this.lateChanges = new LateChanges(source, options);
         this.secondLook = new SecondLook(source, options);
+        this.carried = new CarriedEntries(options.carried(), this::addCarried);
     }
 
     /** Lists the source into a draft, and records the identity of every file. */
@@ -86,6 +90,7 @@ final class Listing implements FolderWalk.Visitor {
                 listing.parents.add(source.status());
                 listing.modes.add("", source.status());
                 FolderWalk.walk(source, options, options.screen().cache(), listing);
+                listing.carried.finish();
             } else {
                 listing.parents.add(FileStatus.of(source.root().resolveSibling(".")));
                 listing.entry(source.name(), source.root(), source.status());
@@ -172,9 +177,10 @@ final class Listing implements FolderWalk.Visitor {
         }
         requireLength(TreePaths.name(path), "name", TreeLimits.MAX_NAME_BYTES, location);
         countPathBytes(requireLength(path, "path", TreeLimits.MAX_PATH_BYTES, location));
+        boolean wasExecutable = carried.reach(path, status.kind() == FileStatus.Kind.FOLDER);
         switch (status.kind()) {
             case FOLDER -> draft.addFolder(path);
-            case FILE -> addFile(path, location, status);
+            case FILE -> addFile(path, location, status, wasExecutable || status.isExecutable());
             case LINK -> addLink(path, location);
             case SPECIAL -> throw new IllegalArgumentException("a tree cannot hold " + location);
         }
@@ -190,7 +196,10 @@ final class Listing implements FolderWalk.Visitor {
 
     @Override
     public void invalidName(String lossyPath, Path location) throws ScanException {
-        throw ScanException.invalidName(location, "name");
+        Optional<String> problem = PathNames.current().problemWith(String.valueOf(location.getFileName()));
+        throw problem.isPresent()
+                ? ScanException.notShareable(location, problem.get())
+                : ScanException.invalidName(location, "name");
     }
 
     @Override
@@ -213,7 +222,7 @@ final class Listing implements FolderWalk.Visitor {
         return byRules.build();
     }
 
-    private void addFile(String path, Path location, FileStatus status) throws IOException {
+    private void addFile(String path, Path location, FileStatus status, boolean isExecutable) throws IOException {
         // Saves a system call for most files. Hashing still reports one that an ACL denies.
         boolean isReadableByAll = (status.mode() & READ_BY_ALL) == READ_BY_ALL;
         if (!isReadableByAll && !Files.isReadable(location)) {
@@ -225,7 +234,7 @@ final class Listing implements FolderWalk.Visitor {
         if (sizeBytes > ChunkLayout.MAX_SIZE_BYTES - ChunkLayout.BLOCK_BYTES - draft.bodySizeBytes()) {
             throw ScanException.overLimit(location, "the tree would exceed 8 PiB");
         }
-        lastFileNumber = draft.addFile(path, status.isExecutable(), sizeBytes, PLACEHOLDER);
+        lastFileNumber = draft.addFile(path, isExecutable, sizeBytes, PLACEHOLDER);
         identities.put(lastFileNumber, status.identity());
         timestamps.note(status.identity());
         if (options.screen().warnsOfUnfinishedFiles()) incomplete.examine(path, location, sizeBytes);
@@ -240,8 +249,17 @@ final class Listing implements FolderWalk.Visitor {
             throw ScanException.readFailed(location, e);
         }
         if (!FolderWalk.isValidText(target)) throw ScanException.invalidName(location, "target");
-        countPathBytes(requireLength(target.toString(), "target", TreeLimits.MAX_PATH_BYTES, location));
-        draft.addLink(path, target.toString());
+        String text = PathNames.current().treePath(target);
+        countPathBytes(requireLength(text, "target", TreeLimits.MAX_PATH_BYTES, location));
+        draft.addLink(path, text);
+        linkCount++;
+    }
+
+    private void addCarried(TreeEntry.Link link) throws IOException {
+        if (options.leavesOut(source.root(), source.locate(link.path()))) return;
+        draft.add(link);
+        lateChanges.noteCarried(link.path());
+        entryCount++;
         linkCount++;
     }
 

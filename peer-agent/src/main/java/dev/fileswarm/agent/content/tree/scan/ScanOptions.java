@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.content.tree.scan;
 
 import dev.fileswarm.agent.content.tree.GlobList;
+import dev.fileswarm.agent.content.tree.TreeEntry;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
  * @param rehash whether to read files even though they look unchanged
  * @param ownFiles recognizes Fileswarm's own files and folders by their absolute paths
  * @param skipsEditorFiles whether to leave out the temporary files of editors, and the desktop files that the screen does not keep
+ * @param carried the entries of the folder's base, whose executable bits and links the disk cannot hold; empty if it can
  */
 public record ScanOptions(
         GlobList excludes,
@@ -21,7 +23,8 @@ public record ScanOptions(
         Predicate<Path> ownFiles,
         ScanObserver observer,
         boolean skipsEditorFiles,
-        ScanScreen screen) {
+        ScanScreen screen,
+        Iterable<TreeEntry> carried) {
 
     public static final String IGNORE_FILE = ".fileswarmignore";
 
@@ -32,7 +35,8 @@ public record ScanOptions(
             _ -> false,
             ScanObserver.NONE,
             /* skipsEditorFiles= */ false,
-            ScanScreen.NONE);
+            ScanScreen.NONE,
+            List.of());
 
     /**
      * Replaces the exclude patterns.
@@ -40,31 +44,37 @@ public record ScanOptions(
      * @throws IllegalArgumentException naming the pattern and the reason, if one is malformed
      */
     public ScanOptions withExcludes(List<String> patterns) {
-        return new ScanOptions(GlobList.of(patterns), links, rehash, ownFiles, observer, skipsEditorFiles, screen);
+        return new ScanOptions(
+                GlobList.of(patterns), links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
     }
 
     public ScanOptions withLinks(SymbolicLinkPolicy links) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
     }
 
     public ScanOptions withRehash(boolean rehash) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
     }
 
     public ScanOptions withOwnFiles(Predicate<Path> ownFiles) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
     }
 
     public ScanOptions withObserver(ScanObserver observer) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
     }
 
     public ScanOptions withScreen(ScanScreen screen) {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen);
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
+    }
+
+    public ScanOptions carrying(Iterable<TreeEntry> carried) {
+        return new ScanOptions(excludes, links, rehash, ownFiles, observer, skipsEditorFiles, screen, carried);
     }
 
     public ScanOptions withoutEditorFiles() {
-        return new ScanOptions(excludes, links, rehash, ownFiles, observer, /* skipsEditorFiles= */ true, screen);
+        return new ScanOptions(
+                excludes, links, rehash, ownFiles, observer, /* skipsEditorFiles= */ true, screen, carried);
     }
 
     /** Whether a scan of the root leaves out a path below it, which need not exist. False if an ignore file is unreadable. */

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.compare.NameAliases;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.disk.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,8 @@ public final class Preflight {
             if (utf8Length(entry.path()) > roomForPath) throw pathTooLong(entry, staging);
             volume.requireName(entry.path());
             if (entry instanceof TreeEntry.File file) volume.requireFileSize(entry.path(), file.sizeBytes());
-            if (entry instanceof TreeEntry.Link) volume.requireSymbolicLinks(entry.path());
+            if (entry instanceof TreeEntry.Link && Ability.SYMBOLIC_LINKS.isAvailable())
+                volume.requireSymbolicLinks(entry.path());
             long sizeBytes = switch (entry) {
                 case TreeEntry.File file -> file.sizeBytes();
                 case TreeEntry.Folder _ -> ALLOCATION_BYTES;

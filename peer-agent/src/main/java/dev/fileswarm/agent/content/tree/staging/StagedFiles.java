@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.tree.staging;
 
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,9 +11,12 @@ import java.nio.file.attribute.FileAttribute;
 /** Creates and opens the files of a staged tree. A file is opened for each write, so no descriptors accumulate. */
 final class StagedFiles {
     /** The umask applies to both, as it does for a file that a compiler or an editor writes. */
-    private static final FileAttribute<?> PLAIN = FileAccess.current().initialPermissions(0666);
+    private static final FileAttribute<?>[] PLAIN = FileAccess.current().initialPermissions(0666);
 
-    private static final FileAttribute<?> EXECUTABLE = FileAccess.current().initialPermissions(0777);
+    private static final FileAttribute<?>[] EXECUTABLE = FileAccess.current().initialPermissions(0777);
+
+    /** A smaller file arrives in a few writes. */
+    private static final long MIN_SPARSE_BYTES = 4 << 20;
 
     private StagedFiles() {}
 
@@ -29,6 +33,8 @@ final class StagedFiles {
     }
 
     private static SteadyFile openOrCreate(Path path, TreeEntry.File file) throws IOException {
-        return SteadyFile.openOrCreate(path, file.isExecutable() ? EXECUTABLE : PLAIN);
+        SteadyFile opened = SteadyFile.openOrCreate(path, file.isExecutable() ? EXECUTABLE : PLAIN);
+        if (file.sizeBytes() >= MIN_SPARSE_BYTES) Disk.current().makeSparse(path);
+        return opened;
     }
 }

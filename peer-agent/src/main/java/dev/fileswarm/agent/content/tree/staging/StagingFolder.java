@@ -10,6 +10,7 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.protocol.content.TreeId;
@@ -44,7 +45,7 @@ record StagingFolder(Path path, boolean isResumed) {
     static StagingFolder open(Path path) throws IOException {
         try {
             return new StagingFolder(
-                    Files.createDirectory(path, FileAccess.current().privateFolder(path)), /* isResumed= */ false);
+                    Files.createDirectory(path, FileAccess.current().stagingFolder(path)), /* isResumed= */ false);
         } catch (FileAlreadyExistsException e) {
             requireOwnFolder(path);
             return new StagingFolder(path, /* isResumed= */ true);
@@ -120,7 +121,8 @@ record StagingFolder(Path path, boolean isResumed) {
         if (!found.equals(wanted)) {
             Path former = scratch();
             if (found.startsWith(selection.root() + "\n")) deleteUnselected(index, selection.filter(index));
-            else if (Files.exists(content(), LinkOption.NOFOLLOW_LINKS)) Files.move(content(), former);
+            else if (Files.exists(content(), LinkOption.NOFOLLOW_LINKS))
+                Disk.current().retryWhileOpen(() -> Files.move(content(), former));
             DurableFiles.writeUnsynced(selectionFile, wanted);
             if (Files.exists(former, LinkOption.NOFOLLOW_LINKS)) {
                 takeRenamed(former, found.split("\n", 2)[0], index, written, indexFiles);

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.displaced.Displacement;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlanner.Step;
+import dev.fileswarm.agent.platform.disk.Disk;
 import dev.fileswarm.agent.platform.names.PathNames;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -41,7 +42,7 @@ final class TreePlacement {
         }
         if (replace && !isFolder(target)) Files.deleteIfExists(target);
         try {
-            Files.move(staging.content(), target);
+            Disk.current().retryWhileOpen(() -> Files.move(staging.content(), target));
         } catch (FileAlreadyExistsException e) {
             throw new StoreException(
                     StoreException.Kind.EXISTS,

@@ -374,8 +374,10 @@ public final class UpdatePlan {
             Path path = locate(pair);
             Answer isOpen = usage.isOpenForWriting(path);
             isUnknown |= isOpen == Answer.UNKNOWN;
-            if (isOpen == Answer.YES || usage.isMappedForWriting(path) == Answer.YES || hasOwnLog(pair, path))
-                inUse.add(pair.any().path());
+            if (isOpen == Answer.YES
+                    || usage.isMappedForWriting(path) == Answer.YES
+                    || hasOwnLog(pair, path)
+                    || usage.blocksRename(path)) inUse.add(pair.any().path());
         }
         if (isUnknown)
             usage.problem()

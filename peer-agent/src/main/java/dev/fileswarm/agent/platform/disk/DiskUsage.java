@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.content.store;
+package dev.fileswarm.agent.platform.disk;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,10 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /** Measures the space that is allocated to a path. Java has no API for {@code st_blocks}, so this runs POSIX {@code du}. */
-@NullMarked
 final class DiskUsage {
     private static final Pattern KIBIBYTES = Pattern.compile("[0-9]{1,15}");
 
