@@ -19,7 +19,8 @@ class DurableWritesArchitectureTest {
                 Map.ofEntries(
                         entry("DurableFiles", "owns the rule"),
                         entry(
-                                "Placement TreePlacement Displacement Settlement StagingFolder DropFolder KeptVersions DemoModel",
+                                "Placement TreePlacement Displacement Settlement ConflictSettler StagedTree StagingFolder"
+                                        + " DropFolder KeptVersions DemoModel",
                                 "move users' data files, often without replacing one"),
                         entry("PushCache", "moves a cache"),
                         entry("IdentityFile", "must not replace the key of a faster process")));

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.artifact;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -69,8 +71,24 @@ final class GoodVersions {
     /** The version that a rollback of {@code current} goes to. Only {@code further} goes on after a rollback. */
     Reference.Version rollbackTarget(SignedTag current, boolean further) throws AgentException, IOException {
         TagHistory history = history(current);
-        return firstValid(current, further ? history.furtherTargets() : history.rollbackTargets())
+        List<TagHistory.GoodVersion> candidates = further ? history.furtherTargets() : history.rollbackTargets();
+        return firstValid(current, withoutSkipped(candidates, ArtifactVersion.of(current.version())))
                 .orElseThrow(() -> noTarget(current, history, further));
+    }
+
+    /** A version that a sync has gone past is no earlier state of the folder: the other machines have never had it. */
+    private static List<TagHistory.GoodVersion> withoutSkipped(
+            List<TagHistory.GoodVersion> candidates, ArtifactVersion current) {
+        if (SyncMark.in(current.attributes()) == SyncMark.NONE) return candidates;
+        Lineage included = Lineage.of(current);
+        return candidates.stream()
+                .filter(candidate -> included.contains(candidate.number()))
+                .toList();
+    }
+
+    /** The versions that rollbacks up to this move have undone. */
+    Lineage undoneBy(SignedTag current, Ahead ahead) throws TrackerException {
+        return Lineage.ofNumbers(history(current, ahead).undoneVersions());
     }
 
     /** Whether the move's rollout has steps of its strategy left, or is halted. */

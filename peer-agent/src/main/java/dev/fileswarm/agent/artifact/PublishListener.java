@@ -14,11 +14,6 @@ public interface PublishListener {
         return false;
     }
 
-    /** Whether the tag may move to another version that has the same tree. A sync would take that for a rollback. */
-    default boolean mayReuseOlder() {
-        return true;
-    }
-
     /** The tag is about to point to this version. An exception prevents that. */
     void sending(ArtifactVersion version) throws IOException;
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.push;
 
+import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.artifact.PublishListener;
 import dev.fileswarm.agent.artifact.TagMoves;
 import dev.fileswarm.agent.artifact.VersionDraft;
@@ -31,7 +32,6 @@ import dev.fileswarm.agent.folder.served.SharedTree;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
-import dev.fileswarm.agent.folder.working.Lineage;
 import dev.fileswarm.agent.folder.working.PushReview;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -91,6 +91,7 @@ final class Push implements AutoCloseable {
     /** The copy as it is served if the tracker has taken the last request; null while the tag has certainly not moved. */
     private @Nullable ServedCopy pending;
 
+    private boolean isScanned;
     private boolean isServed;
     private CacheCoverage cached = CacheCoverage.NONE;
 
@@ -112,7 +113,7 @@ final class Push implements AutoCloseable {
         this.supervisor = supervisor;
         this.listener = listener;
         this.progress = new HashingEvents(target.name().value(), listener);
-        this.previous = previousScan(trees, source);
+        this.previous = supervisor.keptScan() == null ? previousScan(trees, source) : supervisor.keptScan();
         this.folder = trees.createFolder(salt.isPresent());
         this.flush = new SnapshotFlush(folder);
         this.patch = new PushPatch(formerVersions, request, salt, folder, progress);
@@ -140,14 +141,16 @@ final class Push implements AutoCloseable {
         ScanOptions screened = supervisor.prepare(listing, checkout, new StandIns(trees, source, folder));
         if (isDryRun) return TreeScanner.scan(source, screened, folder.metadata(), previous, progress);
         ScanOptions options = screened.withObserver(patch);
-        return request.options().snapshot() && !takesSource()
-                ? scanWithSnapshot(options)
-                : TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
+        if (request.options().snapshot() && !takesSource()) return scanWithSnapshot(options);
+        ScanResult scan = TreeScanner.scanForPush(source, options, folder.metadata(), previous, null, progress);
+        isScanned = true;
+        return scan;
     }
 
     /** Completes the copy's metadata durably, because subscribers look for a source as soon as the tag moves. */
     void store(ScanResult scan) throws IOException, InterruptedException {
         folder.writeManifest(scan.manifest());
+        folder.metadata().writeDeferral(supervisor.deferral());
         patchName = patch.finish();
         if (takesSource() && scan.summary().isSingleFile()) linkToSnapshot();
         if (!request.options().snapshot() && previous != null && scan.cuts() != null)
@@ -186,11 +189,6 @@ final class Push implements AutoCloseable {
                 @Override
                 public boolean isConditional() {
                     return request.has(Flag.IF_CURRENT) || supervisor.kind() == ServedCopy.Watched.BY_WATCH;
-                }
-
-                @Override
-                public boolean mayReuseOlder() {
-                    return !request.attributes().containsKey(TreeRequest.SYNC_ATTRIBUTE);
                 }
 
                 @Override
@@ -292,15 +290,15 @@ final class Push implements AutoCloseable {
                         .orElse(null));
     }
 
-    /** Deletes the copy of a failed push, unless the tracker may have its version. */
+    /** Deletes the copy of a failed push, unless the tracker may have its version, or the supervisor wants its scan. */
     @Override
     public void close() throws IOException {
         try {
             patch.close();
         } finally {
             if (!isServed) {
-                if (pending == null) folder.delete();
-                else trees.pending().keepOrDelete(folder);
+                if (pending != null) trees.pending().keepOrDelete(folder);
+                else if (!isScanned || !supervisor.keepScan(folder)) folder.delete();
             }
         }
     }

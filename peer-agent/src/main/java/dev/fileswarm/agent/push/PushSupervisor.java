@@ -1,12 +1,15 @@
 package dev.fileswarm.agent.push;
 
+import dev.fileswarm.agent.artifact.Lineage;
+import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.folder.served.ServedCopy;
+import dev.fileswarm.agent.folder.served.ServedCopyFolder;
 import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
-import dev.fileswarm.agent.folder.working.Lineage;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -35,6 +38,21 @@ public interface PushSupervisor {
 
     /** Comes first, before the folder is read. */
     default void examineTag(CurrentVersion tag) throws AgentException, IOException, InterruptedException {}
+
+    /** The scan of an earlier attempt, whose hashes are newer than those of any version. */
+    default @Nullable TreeMetadata keptScan() {
+        return null;
+    }
+
+    /** Is offered the finished scan of a push that has failed, and returns whether it takes over the folder. */
+    default boolean keepScan(ServedCopyFolder scan) {
+        return false;
+    }
+
+    /** The paths at which the screen of {@link #prepare} takes the entries of a version that the folder still lacks. */
+    default Deferral deferral() {
+        return Deferral.NONE;
+    }
 
     default ScanOptions prepare(ScanOptions options, @Nullable Checkout checkout, StandIns standIns)
             throws AgentException {

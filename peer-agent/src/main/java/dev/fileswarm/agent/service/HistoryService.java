@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.history.ConflictSide;
 import dev.fileswarm.agent.service.history.DeletedFile;
 import dev.fileswarm.agent.service.history.HeldVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
@@ -46,6 +47,10 @@ public interface HistoryService {
 
     /** Writes the last states of some of those into it. */
     FetchReport restoreDeleted(FolderStatus folder, List<String> paths, AgentListener listener)
+            throws AgentException, IOException, InterruptedException;
+
+    /** Settles the conflict of a copy in a working copy. History keeps the side that goes. */
+    void settleConflict(FolderStatus folder, String copy, ConflictSide kept)
             throws AgentException, IOException, InterruptedException;
 
     /** Rebuilds a version as a snapshot if it has no source, so that a tag can move to it. For the artifact's owner and writers. */

@@ -31,6 +31,7 @@ import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** Publishes and looks up artifacts. They are downloaded like files, by a {@link FetchRequest.Tree}. Thread-safe. */
@@ -61,6 +62,9 @@ public interface TreesService {
 
     /** Returns the working copies that exist, served or not, the last used first. Reads none of their files. */
     List<FolderStatus> folders() throws AgentException, IOException;
+
+    /** The conflict copies that updates have left in those folders, by folder. */
+    Map<String, List<String>> conflicts() throws AgentException, IOException;
 
     /** The same for one path, to which a folder may have been moved. It has one for each of its artifacts. */
     List<FolderStatus> foldersAt(String path) throws AgentException, IOException;

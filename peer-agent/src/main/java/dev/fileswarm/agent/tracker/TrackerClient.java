@@ -239,6 +239,15 @@ public final class TrackerClient implements AutoCloseable {
         return get(new Query("/peers/" + Query.segment(name)), PEER);
     }
 
+    /** False for a name that is no machine, such as that of a writer's key. */
+    public boolean isOnline(PeerName name) throws TrackerException {
+        try {
+            return peer(name).online();
+        } catch (TrackerProblemException e) {
+            return false;
+        }
+    }
+
     /**
      * Peers by name.
      *

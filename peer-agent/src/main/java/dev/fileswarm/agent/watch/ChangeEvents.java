@@ -4,7 +4,6 @@ import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.platform.files.FileStatus;
-import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.swarm.serve.FolderEvents;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -37,7 +36,7 @@ final class ChangeEvents implements AutoCloseable {
     }
 
     /** Starts afresh if the folder or its ignore files have changed, and returns whether it did. Changes until then had no events. */
-    boolean follow(WatchRecord.Settings settings) throws AgentException, IOException {
+    boolean follow(WatchRecord.Settings settings, ScanOptions options) throws IOException {
         Path folder = settings.folder();
         FileStatus now = FileStatus.find(folder).orElse(null);
         boolean isSame = now == null ? root == null : root != null && now.isSameFile(root);
@@ -52,7 +51,6 @@ final class ChangeEvents implements AutoCloseable {
         failure = null;
         if (now == null || now.kind() != FileStatus.Kind.FOLDER) return true;
         isLocal = new Volume(folder).isLocal();
-        ScanOptions options = settings.scanOptions();
         events = FolderEvents.start(
                 folder,
                 path -> !path.endsWith(ScanOptions.IGNORE_FILE) && options.leavesOut(folder, path),

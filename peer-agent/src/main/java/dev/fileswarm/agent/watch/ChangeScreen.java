@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.watch;
 
+import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.FolderCache;
@@ -10,6 +11,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanScreen;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.folder.served.StandIns;
+import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.mounts.MountTable;
 import dev.fileswarm.agent.platform.names.PathNames;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares a watched folder with its base while a push lists it. An unfinished new file is left out, and an unfinished published one keeps
- * its former bytes. Not thread-safe.
+ * its former bytes. A deferred file gets the bytes that wait for it. Not thread-safe.
  */
 final class ChangeScreen implements ScanScreen {
 
@@ -38,6 +40,8 @@ final class ChangeScreen implements ScanScreen {
 
     private final @Nullable BaseFiles base;
     private final Iterator<TreeEntry.File> baseFiles;
+    private final Deferral deferral;
+    private final boolean isSync;
     private final Path root;
     private final Readiness readiness;
     private final StandIns standIns;
@@ -56,6 +60,9 @@ final class ChangeScreen implements ScanScreen {
 
     final List<String> newFindings = new ArrayList<>();
 
+    /** The paths that are taken only because they are published already. */
+    final Set<String> tracked = new HashSet<>();
+
     private final List<Path> removed = new ArrayList<>();
     private final Set<String> movedAway = new HashSet<>();
     private TreeEntry.@Nullable File upcoming;
@@ -64,13 +71,16 @@ final class ChangeScreen implements ScanScreen {
 
     ChangeScreen(
             Path root,
-            @Nullable BaseFiles base,
+            @Nullable Checkout checkout,
+            boolean isSync,
             Readiness readiness,
             StandIns standIns,
             Set<String> accepted,
             @Nullable FolderCache cache) {
         this.root = root;
-        this.base = base;
+        this.base = checkout == null ? null : checkout.base();
+        this.deferral = checkout == null || !isSync ? Deferral.NONE : checkout.deferral();
+        this.isSync = isSync;
         this.baseFiles = base == null
                 ? Collections.emptyIterator()
                 : base.index().files().iterator();
@@ -95,6 +105,7 @@ final class ChangeScreen implements ScanScreen {
     @Override
     public Choice choose(String path, Path location, FileStatus status) throws IOException {
         TreeEntry.File former = advanceTo(path);
+        if (deferral.has(path)) return carry(path, location, status);
         if ((status.kind() == FileStatus.Kind.FOLDER || mountTable.mayHaveFiles()) && mountTable.has(location))
             mounts.add(location.toString());
 
@@ -121,6 +132,29 @@ final class ChangeScreen implements ScanScreen {
         isStalled = standIn.isEmpty();
         isPublished = true;
         return new StandIn(standIn.orElseThrow(() -> ScanException.unfinished(location, reason.get())));
+    }
+
+    private Choice carry(String path, Path location, FileStatus status) throws IOException {
+        fingerprint.addName(path);
+        TreeEntry.File waiting = deferral.fileAt(path);
+        if (waiting == null) return Plain.LEAVE_OUT;
+        if (status.kind() != FileStatus.Kind.FILE) throw ScanException.changed(location);
+        isPublished = true;
+        return new StandIn(standIns.restore(waiting, location)
+                .orElseThrow(() -> ScanException.unfinished(location, "a program has it open, and its update waits")));
+    }
+
+    Deferral deferral() {
+        return deferral;
+    }
+
+    @Override
+    public boolean tracks(String path) {
+        boolean isTracked = isSync
+                && base != null
+                && (deferral.has(path) || base.index().find(path).isPresent());
+        if (isTracked) tracked.add(path);
+        return isTracked;
     }
 
     /** Leaving out a published one would delete it on every machine. */
@@ -174,7 +208,8 @@ final class ChangeScreen implements ScanScreen {
     }
 
     private void skip(TreeEntry.File file) {
-        if (removed.size() < MAX_REMEMBERED) removed.add(PathNames.current().locate(root, file.path()));
+        if (removed.size() < MAX_REMEMBERED && !deferral.has(file.path()))
+            removed.add(PathNames.current().locate(root, file.path()));
         upcoming = baseFiles.hasNext() ? baseFiles.next() : null;
     }
 }

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
@@ -19,18 +20,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The files that a sync has lately deleted for everyone, so that many small deletions count like one large one. Pure.
+ * The files that a sync has lately deleted, so that many small deletions count like one large one. Pure.
  *
+ * @param files a hash of the content of each, and of no more than one beyond the limit
  * @param sinceMillis the time of the first, since 1970
  */
-record Deletions(long count, long sinceMillis) {
-    static final Deletions NONE = new Deletions(0, 0);
-
+record Deletions(List<Integer> files, long sinceMillis) {
+    static final Deletions NONE = new Deletions(List.of(), 0);
     static final int MAX_FILES = 500;
 
     private static final Duration MEMORY = Duration.ofHours(1);
 
-    /** The files that a push drops. One whose content appears under another path has only moved. */
+    /** The files that a push or an update drops. One whose content appears under another path has only moved. */
     static List<TreeEntry.File> droppedBy(Supplier<Stream<EntryPair>> changes) {
         Map<ContentId, Deque<TreeEntry.File>> removed = new LinkedHashMap<>();
         changes.get().forEach(pair -> {
@@ -47,24 +48,40 @@ record Deletions(long count, long sinceMillis) {
         return removed.values().stream().flatMap(Deque::stream).toList();
     }
 
-    Deletions plus(int files, long nowMillis) {
-        if (files == 0) return this;
-        return nowMillis - sinceMillis > MEMORY.toMillis()
-                ? new Deletions(files, nowMillis)
-                : new Deletions(count + files, sinceMillis);
+    /** A file that has come back no longer counts, so switching between two branches of a repository does not add up. */
+    Deletions after(Supplier<Stream<EntryPair>> changes, List<TreeEntry.File> dropped, long nowMillis) {
+        List<Integer> gone = new ArrayList<>(nowMillis - sinceMillis > MEMORY.toMillis() ? List.of() : files);
+        if (!gone.isEmpty())
+            changes.get().forEach(pair -> {
+                if (pair.former() == null && pair.next() instanceof TreeEntry.File file) gone.remove(hashOf(file));
+            });
+        long since = gone.isEmpty() ? nowMillis : sinceMillis;
+        dropped.stream()
+                .limit(Math.max(0, MAX_FILES + 1 - gone.size()))
+                .map(Deletions::hashOf)
+                .forEach(gone::add);
+        return gone.isEmpty() ? NONE : new Deletions(List.copyOf(gone), since);
     }
 
-    /** Says why a push that drops these files, which this object counts already, needs its author's confirmation. */
-    Optional<String> objectionTo(List<TreeEntry.File> dropped, Intake history) {
+    private static Integer hashOf(TreeEntry.File file) {
+        return file.content().toString().hashCode();
+    }
+
+    /**
+     * Says why dropping these files, which this object counts already, needs a person's confirmation.
+     *
+     * @param where such as "on every machine"
+     */
+    Optional<String> objectionTo(List<TreeEntry.File> dropped, Intake history, String where) {
         if (dropped.isEmpty()) return Optional.empty();
-        if (count > MAX_FILES)
-            return Optional.of("it would delete " + Count.of(dropped.size(), "file") + " on every machine, and over "
+        if (files.size() > MAX_FILES)
+            return Optional.of("would delete " + Count.of(dropped.size(), "file") + " " + where + ", and over "
                     + MAX_FILES + " within an hour");
         boolean fits = dropped.stream().allMatch(file -> history.admits(file.sizeBytes()))
                 && dropped.stream().mapToLong(TreeEntry.File::sizeBytes).sum() <= history.maxTotalBytes();
         if (fits) return Optional.empty();
         TreeEntry.File largest = Collections.max(dropped, Comparator.comparingLong(TreeEntry.File::sizeBytes));
-        return Optional.of("it would delete more than history can keep on every machine, such as "
-                + TreePaths.quote(largest.path()));
+        return Optional.of(
+                "would delete more than history can keep " + where + ", such as " + TreePaths.quote(largest.path()));
     }
 }

@@ -2,9 +2,7 @@ package dev.fileswarm.agent.watch;
 
 import dev.fileswarm.agent.folder.working.Ancestry;
 import dev.fileswarm.agent.folder.working.KnownVersion;
-import dev.fileswarm.agent.folder.working.Lineage;
 import dev.fileswarm.agent.service.artifact.SyncRole;
-import java.util.List;
 
 /**
  * Decides how a synced folder gets to its tag's version. Pure.
@@ -18,33 +16,23 @@ final class SyncPlanner {
     private SyncPlanner() {}
 
     /** The next step. */
-    sealed interface Step {}
+    enum Step {
+        /** The base is the tag's version. */
+        STAY,
 
-    /** The base is the tag's version. */
-    record Stay() implements Step {}
+        UPDATE,
 
-    /** Updates in place, after noting that the next push includes these versions too. */
-    record Update(Lineage undone) implements Step {}
-
-    /** Takes the first of these ancestors whose index can be found as the base, and carries the stranded versions. Holds if there is none. */
-    record Rebase(List<KnownVersion> ancestors, Lineage stranded) implements Step {}
+        /** Takes a {@linkplain Ancestry#sharedWith shared version} as the base, carries the stranded ones, and updates. Holds if there is none. */
+        REBASE
+    }
 
     static Step next(Ancestry folder, KnownVersion tag, SyncRole role) {
-        if (folder.isAt(tag)) return new Stay();
-        long base = folder.base().number();
-        if (tag.number() < base) return new Update(folder.lineage());
-        Lineage included = tag.lineage();
-        if (role == SyncRole.READER
-                || folder.parts().stream()
-                        .allMatch(part ->
-                                included.contains(part.number()) || part.tree().equals(tag.tree())))
-            return new Update(Lineage.NONE);
-        return new Rebase(
-                folder.known().stream()
-                        .filter(version -> included.contains(version.number())
-                                && folder.lineage().contains(version.number()))
-                        .toList(),
-                folder.lineage());
+        if (folder.isAt(tag)) return Step.STAY;
+        boolean isRollback = tag.number() < folder.base().number();
+        boolean isIncluded = folder.parts().stream()
+                .allMatch(part -> tag.lineage().includes(part.number(), part.lineage())
+                        || part.tree().equals(tag.tree()));
+        return isRollback || isIncluded || role == SyncRole.READER ? Step.UPDATE : Step.REBASE;
     }
 
     /**

@@ -3,8 +3,12 @@ package dev.fileswarm.agent.watch;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.store.LeftFile;
+import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.content.tree.TreeChanges;
+import dev.fileswarm.agent.content.tree.scan.FolderCache;
 import dev.fileswarm.agent.folder.working.Ancestry;
 import dev.fileswarm.agent.folder.working.KnownVersion;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.download.FetchOptions;
@@ -16,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A failed update never ends the sync. It is tried again, and the status names its cause meanwhile.
  */
-final class SyncReceiver {
+final class SyncReceiver implements SyncedFolder.StateHolder {
     private static final Logger log = LoggerFactory.getLogger(SyncReceiver.class);
 
     /** Stores a changed record durably. */
@@ -37,11 +42,15 @@ final class SyncReceiver {
     private final WatchTiming timing;
     private final Supplier<WatchRecord> record;
     private final Saver saver;
+    private final FolderCache cache;
 
     private volatile @Nullable AgentException problem;
     private volatile @Nullable Long behind;
     private volatile List<String> conflicts = List.of();
     private volatile boolean hasReadTag;
+
+    /** The open files that keep their former versions. */
+    private volatile List<String> deferred = List.of();
 
     /** The version whose conflict copies are listed. */
     private long listed;
@@ -50,10 +59,12 @@ final class SyncReceiver {
     private long lost;
 
     private long lostNanos;
+    private String pusher = "";
     private long skipped;
     private boolean hasSwept;
 
-    SyncReceiver(WatchParts parts, WatchTiming timing, Supplier<WatchRecord> record, Saver saver) {
+    SyncReceiver(WatchParts parts, WatchTiming timing, Supplier<WatchRecord> record, Saver saver, FolderCache cache) {
+        this.cache = cache;
         this.parts = parts;
         this.timing = timing;
         this.record = record;
@@ -88,6 +99,22 @@ final class SyncReceiver {
 
     List<String> conflicts() {
         return conflicts;
+    }
+
+    List<String> deferred() {
+        return deferred;
+    }
+
+    /** Whether a program has closed a deferred file, so that the next update can go on with it. */
+    boolean hasClosedFile() throws InterruptedException {
+        try {
+            return !deferred.isEmpty()
+                    && new SyncedFolder(parts, record.get().settings())
+                            .listDeferredInUse()
+                            .isEmpty();
+        } catch (IOException e) {
+            return true; // the update reports it
+        }
     }
 
     /** The version that the next push may go past; 0 for none. */
@@ -131,32 +158,55 @@ final class SyncReceiver {
                 .orElseThrow(() -> ErrorCode.NOT_CURRENT.exception(
                         "the home has lost the folder's record",
                         Advice.ofCommand(folder.settings().syncCommand() + " --keep-both")));
-        boolean isCurrent = ancestry.isAt(KnownVersion.of(tag));
+        KnownVersion wanted = KnownVersion.of(tag);
+        boolean isCurrent = ancestry.isAt(wanted)
+                || (ancestry.endsWith(wanted) && !folder.listDeferredInUse().isEmpty());
         behind = isCurrent ? null : (Long) tag.number();
+        pusher = tag.pushedBy();
         hasReadTag = true;
         // A reader stays one until its user confirms, because its edits were never meant for the others.
-        if (state().role() == SyncRole.WRITER) change(state().as(folder.readRole()));
+        if (get().role() == SyncRole.WRITER) set(get().as(folder.readRole()));
         try {
-            FetchOptions options =
-                    FetchOptions.givingUpAfter(Math.max(1, TimeUnit.NANOSECONDS.toSeconds(2 * timing.settleNanos())));
-            folder.follow(
-                    ancestry, tag, state().role(), versions -> change(state().carrying(versions)), options, _ -> {});
+            SyncState next = isCurrent ? get() : receive(folder, ancestry, tag);
+            save(record.get().basedOn(tag).with(isShared(tag) ? next.sharing(tag.number()) : next));
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.NO_SOURCE) || !isLostForLong(tag) || state().role() == SyncRole.READER) throw e;
+            if (!e.is(ErrorCode.NO_SOURCE) || !isLostForLong(tag) || get().role() == SyncRole.READER) throw e;
             if (!folder.maySkip(folder.readAncestry().orElse(ancestry), tag)) throw e;
             skipped = tag.number();
             return WatchMachine.Arrival.SKIPPED;
         }
-        if (record.get().last().version() != tag.number())
-            saver.save(record.get().basedOn(tag));
-        if (!isCurrent) log.info("updated {} to {}", folder.settings().path(), tag.reference());
+        deferred = folder.listDeferredInUse();
         if (listed != tag.number()) conflicts = folder.listConflicts();
         listed = tag.number();
         if (!hasSwept)
             LeftFile.deleteStagedFor(folder.settings().folder()); // of a version that an earlier agent was fetching
         hasSwept = true;
+        // A deferred file may have been closed already.
+        if (deferred.isEmpty() && !folder.readAncestry().orElse(ancestry).isAt(wanted))
+            return WatchMachine.Arrival.FAILED;
         behind = null;
         return isCurrent ? WatchMachine.Arrival.CURRENT : WatchMachine.Arrival.UPDATED;
+    }
+
+    private SyncState receive(SyncedFolder folder, Ancestry ancestry, ArtifactVersion tag)
+            throws AgentException, IOException, InterruptedException {
+        FetchOptions options =
+                FetchOptions.givingUpAfter(Math.max(1, TimeUnit.NANOSECONDS.toSeconds(2 * timing.settleNanos())));
+        SyncedFolder.Followed followed = folder.follow(ancestry, tag, this, options, _ -> {});
+        log.info("updated {} to {}", folder.settings().path(), tag.reference());
+        // The events of the update may still be on their way.
+        TreeChanges changes = followed.changes();
+        if (changes.count() > PathList.MAX_PATHS) cache.clear();
+        Stream.of(changes.added(), changes.changed(), changes.removed())
+                .flatMap(list -> list.paths().stream())
+                .forEach(path ->
+                        cache.touch(PathNames.current().locate(folder.settings().folder(), path)));
+        return followed.state();
+    }
+
+    private boolean isShared(ArtifactVersion version) {
+        return !version.pushedBy().equalsIgnoreCase(parts.sync().machine().value())
+                || Objects.requireNonNullElse(version.completeCopies(), 0) > 1;
     }
 
     private boolean isLostForLong(ArtifactVersion tag) {
@@ -171,7 +221,8 @@ final class SyncReceiver {
         WatchRecord.Settings settings = record.get().settings();
         if (failure.is(ErrorCode.NO_SOURCE))
             return failure.reworded(
-                    "no machine that is online has v" + behind, Advice.of("it arrives when one is back"));
+                    pusher + " has pushed v" + behind + ", and no machine that is online has it",
+                    Advice.of("it arrives when " + pusher + " is back"));
         if (failure.is(ErrorCode.FILE_EXISTS))
             return failure.reworded(failure.getMessage(), Advice.of("the sync goes on when they are closed"));
         if (failure.kind() == AgentException.Kind.NOT_FOUND && !failure.is(ErrorCode.FILE_NOT_FOUND))
@@ -182,11 +233,17 @@ final class SyncReceiver {
         return failure;
     }
 
-    private SyncState state() {
+    @Override
+    public SyncState get() {
         return Objects.requireNonNull(record.get().sync());
     }
 
-    private void change(SyncState next) throws IOException {
-        if (!next.equals(state())) saver.save(record.get().with(next));
+    @Override
+    public void set(SyncState next) throws IOException {
+        save(record.get().with(next));
+    }
+
+    private void save(WatchRecord next) throws IOException {
+        if (!next.equals(record.get())) saver.save(next);
     }
 }

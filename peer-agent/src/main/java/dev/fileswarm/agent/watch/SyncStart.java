@@ -10,10 +10,12 @@ import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.scan.ExtraEntries;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.folder.working.Ancestry;
+import dev.fileswarm.agent.folder.working.KnownVersion;
 import dev.fileswarm.agent.platform.mounts.MountTable;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.artifact.SyncPreview;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.artifact.SyncRole;
@@ -22,7 +24,9 @@ import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.UpdatePreview;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.TreeProblems;
+import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -72,6 +76,10 @@ final class SyncStart {
             throw ErrorCode.NOT_ALLOWED.exception(
                     "only " + tag.artifact().owner() + " can add machines to " + tag.artifact(),
                     "leave out --with and --readers");
+        for (String writer : request.writers()) { // before anything is published
+            PeerName name = UserInput.peerName(writer);
+            TrackerProblems.explaining(() -> parts.sync().tracker().peer(name));
+        }
         this.version = isOwn && parts.publisher().currentVersion(request.target()) == null ? null : folder.readTag();
         this.role = folder.readRole();
     }
@@ -160,11 +168,7 @@ final class SyncStart {
             Files.createDirectories(settings.folder());
             return null;
         }
-        SyncState[] state = {
-            former == null || former.sync() == null
-                    ? SyncState.of(role)
-                    : former.sync().as(role)
-        };
+        StartState state = new StartState(former, saver, role);
         Optional<Ancestry> ancestry = ancestry();
         if (ancestry.isEmpty() && hasFiles() && !request.keepsBoth())
             throw ErrorCode.FILE_EXISTS.exception(
@@ -173,18 +177,9 @@ final class SyncStart {
         Files.createDirectories(Objects.requireNonNull(settings.folder().getParent()));
         try {
             if (ancestry.isEmpty()) folder.update(version, role, PATIENCE, listener);
-            else
-                folder.follow(
-                        ancestry.get(),
-                        version,
-                        role,
-                        versions -> {
-                            state[0] = state[0].carrying(versions);
-                            if (former != null && former.sync() != null)
-                                saver.save(former.with(former.sync().carrying(versions)));
-                        },
-                        PATIENCE,
-                        listener);
+            else if (!ancestry.get().isAt(KnownVersion.of(version)))
+                state.set(folder.follow(ancestry.get(), version, state, PATIENCE, listener)
+                        .state());
         } catch (AgentException e) {
             if (!e.is(ErrorCode.NOT_CURRENT) || !request.keepsBoth()) throw e;
             folder.update(version, /* role= */ null, PATIENCE, listener);
@@ -196,13 +191,47 @@ final class SyncStart {
                 0,
                 Set.of(),
                 MountTable.current().above(settings.folder()));
-        return new WatchRecord(WatchRecord.FORMAT, settings, base, List.of(), Peak.of(version), state[0]);
+        return new WatchRecord(
+                WatchRecord.FORMAT,
+                settings,
+                base,
+                List.of(),
+                Peak.of(version),
+                state.get().sharing(version.number()));
+    }
+
+    /** The state until the sync has a record of its own. A former sync's record stays current meanwhile, except for its role. */
+    private static final class StartState implements SyncedFolder.StateHolder {
+        private final @Nullable WatchRecord former;
+        private final SyncReceiver.Saver saver;
+        private SyncState state;
+
+        StartState(@Nullable WatchRecord former, SyncReceiver.Saver saver, SyncRole role) {
+            this.former = former;
+            this.saver = saver;
+            this.state = former == null || former.sync() == null
+                    ? SyncState.of(role)
+                    : former.sync().as(role);
+        }
+
+        @Override
+        public SyncState get() {
+            return state;
+        }
+
+        @Override
+        public void set(SyncState next) throws IOException {
+            state = next;
+            if (former != null && former.sync() != null)
+                saver.save(former.with(next.as(former.sync().role())));
+        }
     }
 
     /** A new artifact is private from its first version on. Its writers can read it without being on the list. */
     PushRequest firstPush() {
-        PushRequest.Builder push =
-                PushRequest.of(settings.folder(), request.target()).watchKeep(settings.keep());
+        PushRequest.Builder push = PushRequest.of(settings.folder(), request.target())
+                .watchKeep(settings.keep())
+                .attributes(SyncMark.AUTOMATIC.attributes());
         if (version != null) return push.flag(PushRequest.Flag.IF_CURRENT).build();
         return push.readers(
                         request.readers().isEmpty()

@@ -6,15 +6,17 @@ import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.folder.served.LocalFolder;
 import dev.fileswarm.agent.folder.working.Ancestry;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.KnownVersion;
-import dev.fileswarm.agent.folder.working.Lineage;
+import dev.fileswarm.agent.history.store.Intake;
+import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
+import dev.fileswarm.agent.service.artifact.SyncChange;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
@@ -30,7 +32,10 @@ import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -43,10 +48,20 @@ import org.jspecify.annotations.Nullable;
  * that of every watch. It keeps no state, so the command that starts a sync and the loop that continues it share this code.
  */
 record SyncedFolder(WatchParts parts, WatchRecord.Settings settings) {
-    /** Notes durably that the next push includes some versions. It is called before the base loses them. */
-    interface Carrier {
-        void carry(Lineage versions) throws IOException;
+    /** Holds the sync's state, and stores each change durably. */
+    interface StateHolder {
+        SyncState get();
+
+        void set(SyncState next) throws IOException;
     }
+
+    /**
+     * The outcome of {@link #follow}.
+     *
+     * @param changes of the base
+     * @param state the holder's, with this update noted. The caller stores it.
+     */
+    record Followed(TreeChanges changes, SyncState state) {}
 
     private SyncParts sync() {
         return parts.sync();
@@ -78,26 +93,63 @@ record SyncedFolder(WatchParts parts, WatchRecord.Settings settings) {
         }
     }
 
-    /** Brings a working copy to the tag's version. Its side of each conflict becomes a copy. */
-    void follow(
-            Ancestry folder,
-            ArtifactVersion tag,
-            SyncRole role,
-            Carrier carrier,
-            FetchOptions options,
-            AgentListener listener)
-            throws AgentException, IOException, InterruptedException {
-        switch (SyncPlanner.next(folder, KnownVersion.of(tag), role)) {
-            case SyncPlanner.Stay() -> {}
-            case SyncPlanner.Update(Lineage undone) -> {
-                carrier.carry(undone);
-                update(tag, role, options, listener);
-            }
-            case SyncPlanner.Rebase(List<KnownVersion> ancestors, Lineage stranded) -> {
-                rebase(folder, ancestors, tag, () -> carrier.carry(stranded));
-                update(tag, role, options, listener);
-            }
+    /** See {@link Checkout#deferredFilesInUse}. */
+    List<String> listDeferredInUse() throws IOException, InterruptedException {
+        try (Checkout checkout = open()) {
+            return checkout.deferredFilesInUse();
         }
+    }
+
+    /** Brings a working copy that lacks the tag's version to it. Its side of each conflict becomes a copy. */
+    Followed follow(
+            Ancestry folder, ArtifactVersion tag, StateHolder state, FetchOptions options, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        if (SyncPlanner.next(folder, KnownVersion.of(tag), state.get().role()) == SyncPlanner.Step.REBASE)
+            rebase(folder, tag, state);
+        IncomingVersions incoming =
+                IncomingVersions.of(folder, tag, sync().artifacts().lookup());
+        try (Checkout before = open()) {
+            Deletions received = admit(incoming, before, state.get().received());
+            update(tag, state.get().role(), options, listener);
+            TreeChanges.Builder builder = new TreeChanges.Builder();
+            try (Checkout after = open()) {
+                before.base().changesIn(after.base().index()).forEach(builder::add);
+            }
+            TreeChanges changes = builder.build();
+            Instant time = incoming.versions().isEmpty() ? Instant.now() : tag.time();
+            return new Followed(
+                    changes,
+                    state.get()
+                            .afterUpdate(received)
+                            .noting(SyncChange.of(tag.number(), incoming.authors(), time, changes)));
+        }
+    }
+
+    Checkout open() throws IOException, InterruptedException {
+        return parts.folderOf(settings).open().orElseThrow(() -> new NoSuchFileException(settings.path()));
+    }
+
+    private Deletions admit(IncomingVersions incoming, Checkout folder, Deletions earlier)
+            throws AgentException, IOException, InterruptedException {
+        if (incoming.unchecked().isEmpty()) return earlier;
+        try (TreeIndex next = TreeIndex.open(sync().indexes().fetchIfAvailable(incoming.tag()))) {
+            return incoming.admit(
+                    () -> folder.base().changesIn(next),
+                    earlier,
+                    new Intake(sync().history(), settings.artifact()),
+                    settings);
+        }
+    }
+
+    /** The versions that history lists, the last used first. It has their signed records even if the tracker has pruned them. */
+    private Map<KnownVersion, ArtifactVersion> heldVersions() throws IOException {
+        Map<KnownVersion, ArtifactVersion> held = new LinkedHashMap<>();
+        for (VersionStep step :
+                sync().history().records(settings.artifact()).steps().reversed()) {
+            if (step.holding() == VersionStep.Holding.WHOLE)
+                held.putIfAbsent(KnownVersion.of(step.version()), step.version());
+        }
+        return held;
     }
 
     /** @param role null to keep every file that differs from the version, as {@code get --keep-both} does */
@@ -120,19 +172,16 @@ record SyncedFolder(WatchParts parts, WatchRecord.Settings settings) {
                 options);
     }
 
-    private interface Preparation {
-        void run() throws IOException;
-    }
-
-    private void rebase(Ancestry folder, List<KnownVersion> ancestors, ArtifactVersion tag, Preparation preparation)
+    /** The stranded versions are noted before the base loses them. */
+    private void rebase(Ancestry folder, ArtifactVersion tag, StateHolder state)
             throws AgentException, IOException, InterruptedException {
-        LocalFolder local = parts.folderOf(settings);
-        for (KnownVersion ancestor : ancestors) {
-            Optional<Path> index = findIndex(ancestor);
+        Map<KnownVersion, ArtifactVersion> held = heldVersions();
+        for (KnownVersion ancestor : folder.knowing(List.copyOf(held.keySet())).sharedWith(KnownVersion.of(tag))) {
+            Optional<Path> index = findIndex(held.get(ancestor));
             if (index.isEmpty()) continue;
-            try (KeyedLock.Held _ = local.lock();
-                    Checkout checkout = local.open().orElseThrow(() -> new NoSuchFileException(settings.path()))) {
-                preparation.run();
+            try (KeyedLock.Held _ = parts.folderOf(settings).lock();
+                    Checkout checkout = open()) {
+                state.set(state.get().carrying(folder.lineage()));
                 parts.trees().workingCopies().rebase(checkout, settings.artifact(), ancestor, index.get());
             }
             return;
@@ -144,18 +193,14 @@ record SyncedFolder(WatchParts parts, WatchRecord.Settings settings) {
                         .command(settings.syncCommand() + " --keep-both"));
     }
 
-    /** History has the signed record even if the tracker has pruned the version. */
-    private Optional<Path> findIndex(KnownVersion ancestor) throws IOException, InterruptedException {
-        for (ArtifactVersion version :
-                sync().history().records(settings.artifact()).versions()) {
-            if (!version.tree().equals(ancestor.tree())) continue;
-            try {
-                return Optional.of(sync().indexes().fetchIfAvailable(version));
-            } catch (AgentException e) {
-                return Optional.empty();
-            }
+    private Optional<Path> findIndex(@Nullable ArtifactVersion version) throws IOException, InterruptedException {
+        try {
+            return version == null
+                    ? Optional.empty()
+                    : Optional.of(sync().indexes().fetchIfAvailable(version));
+        } catch (AgentException e) {
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
     /** Whether this writer should push past a version that has had no source for long enough. */
@@ -166,7 +211,7 @@ record SyncedFolder(WatchParts parts, WatchRecord.Settings settings) {
                 .filter(writer -> !writer.removed())
                 .forEach(writer -> writers.add(writer.name()));
         int online = 0;
-        for (String writer : writers) online += isOnline(writer) ? 1 : 0;
+        for (String writer : writers) online += sync().tracker().isOnline(new PeerName(writer)) ? 1 : 0;
         boolean hasEdits = false;
         for (FolderStatus copy : parts.trees().workingCopies().listAt(settings.folder())) {
             if (!copy.artifact().equals(artifact)) continue;
@@ -178,15 +223,6 @@ record SyncedFolder(WatchParts parts, WatchRecord.Settings settings) {
         }
         return SyncPlanner.maySkip(
                 folder, KnownVersion.of(tag), new SyncPlanner.Stall(online, copiesOf(folder.base()), hasEdits));
-    }
-
-    /** A writer may be a key without a machine. */
-    private boolean isOnline(String writer) throws TrackerException {
-        try {
-            return sync().tracker().peer(new PeerName(writer)).online();
-        } catch (TrackerProblemException e) {
-            return false;
-        }
     }
 
     private int copiesOf(KnownVersion version) throws TrackerException {
@@ -202,8 +238,7 @@ record SyncedFolder(WatchParts parts, WatchRecord.Settings settings) {
 
     /** Lists the conflict copies of all machines in the base. */
     List<String> listConflicts() throws IOException, InterruptedException {
-        try (Checkout checkout = parts.folderOf(settings).open().orElse(null)) {
-            if (checkout == null) return List.of();
+        try (Checkout checkout = open()) {
             return StreamSupport.stream(checkout.base().entries().spliterator(), false)
                     .map(TreeEntry::path)
                     .filter(path -> ConflictNames.isShared(TreePaths.name(path)))

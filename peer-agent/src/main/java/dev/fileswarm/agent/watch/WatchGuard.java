@@ -3,6 +3,7 @@ package dev.fileswarm.agent.watch;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.folder.served.LocalFolder;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.mounts.MountTable;
 import dev.fileswarm.agent.push.PushSupervisor;
@@ -80,10 +81,12 @@ record WatchGuard(WatchParts parts, WatchRecord watch) {
     /** @param skipped a version that a sync goes past; 0 for none */
     void requireKnown(ArtifactVersion current, long skipped) throws AgentException, IOException {
         WatchRecord.Settings settings = watch.settings();
+        LocalFolder folder = parts.folderOf(settings);
         // The record of a sync lags behind its base if the agent was killed just after an update.
-        if ((watch.sync() == null && current.tree().equals(watch.last().tree()))
-                || current.number() == skipped
-                || parts.folderOf(settings).isBasedOn(current.tree())) return;
+        boolean isKnown = watch.sync() == null
+                ? current.tree().equals(watch.last().tree()) || folder.isBasedOn(current.tree())
+                : current.number() == skipped || folder.endsWith(current.tree());
+        if (isKnown) return;
         if (current.number() < watch.last().version()) {
             throw ErrorCode.NOT_CURRENT.exception(
                     settings.target() + " was moved back to v" + current.number(),
@@ -91,7 +94,6 @@ record WatchGuard(WatchParts parts, WatchRecord watch) {
         }
         throw ErrorCode.NOT_CURRENT.exception(
                 current.pushedBy() + " has pushed " + current.reference() + ", which the folder lacks",
-                Advice.of("to update the folder and go on: ")
-                        .command("get " + ShellWord.of(settings.target()) + " -o " + ShellWord.of(settings.path())));
+                Advice.of("to update the folder and go on: ").command(settings.updateCommand()));
     }
 }

@@ -8,8 +8,8 @@ import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.agent.tracker.presence.RolloutWatches;
-import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,8 @@ final class WatchLoop {
                 .name("watch " + folder.record().settings().path())
                 .unstarted(() -> {
                     Thread listener = Thread.ofVirtual().name("tag events").start(this::listenToTag);
-                    try (events) {
+                    try (events;
+                            folder) {
                         Supervisor.run(this::run);
                     } finally {
                         listener.interrupt();
@@ -96,22 +97,35 @@ final class WatchLoop {
         notifyAll();
     }
 
-    /** Has a sync look at its tag when that may have moved. Without events from the tracker, that is every few seconds. */
+    void lookAtTag() {
+        request(record().sync() == null ? WatchMachine.Step.TIDY : WatchMachine.Step.UPDATE);
+    }
+
+    /** Looks at the tag when it may have moved. Without events from the tracker, a sync does so every few seconds. */
     private void listenToTag() {
-        if (record().sync() == null) return;
-        ArtifactId artifact = record().settings().artifact();
-        try (RolloutWatches.Handle moves = tagEvents.watch(artifact.owner(), artifact.name())) {
+        WatchRecord.Settings settings = record().settings();
+        try (RolloutWatches.Handle moves =
+                tagEvents.watch(settings.artifact().owner(), settings.artifact().name())) {
             for (long lookedNanos = -timing.routineNanos(); ; ) {
-                boolean isDue = !moves.isStreaming() || now() - lookedNanos >= timing.routineNanos();
-                if (isDue) {
-                    request(WatchMachine.Step.UPDATE);
+                if (record().sync() != null && (!moves.isStreaming() || now() - lookedNanos >= timing.routineNanos())) {
+                    lookAtTag();
                     lookedNanos = now();
                 }
-                if (moves.await(Duration.ofNanos(timing.settleNanos()))) request(WatchMachine.Step.UPDATE);
+                if (moves.await(Duration.ofNanos(timing.settleNanos()))
+                        && (record().sync() != null || isNews(moves.announced()))) lookAtTag();
             }
         } catch (InterruptedException e) {
             // The loop has ended.
         }
+    }
+
+    /** The progress of each subscriber causes an event too. */
+    private boolean isNews(Optional<Rollout> announced) {
+        WatchRecord watch = record();
+        return announced
+                .filter(rollout -> rollout.tag().equals(watch.settings().tag())
+                        && rollout.version() == watch.last().version())
+                .isEmpty();
     }
 
     private void update() throws InterruptedException {
@@ -123,7 +137,7 @@ final class WatchLoop {
 
     /** An unfinished file is probed instead, so that a log does not keep the folder from resting. */
     private void touched(Path path) {
-        if (folder.isUnfinished(path) && !Files.notExists(path)) return;
+        if (folder.isProbed(path) && !Files.notExists(path)) return;
         folder.cache().touch(path);
         synchronized (this) {
             machine.saved(path, now());
@@ -192,6 +206,7 @@ final class WatchLoop {
         List<String> mounts = record().last().mounts();
         boolean wasHeld = status().state() == WatchStatus.State.HELD;
         WatchMachine.Outcome outcome = folder.push(urgency, events.areReliable());
+        if (folder.takeNewTrackedPaths()) events.renew();
         // A disk that was mounted meanwhile has no watches.
         if ((outcome == WatchMachine.Outcome.PUSHED || outcome == WatchMachine.Outcome.UNCHANGED)
                 && (wasHeld || !mounts.equals(record().last().mounts()))) events.renew();
@@ -200,9 +215,9 @@ final class WatchLoop {
         }
     }
 
-    private void probe() {
+    private void probe() throws InterruptedException {
         probes.begin();
-        folder.probe(this::changed);
+        if (folder.probe(this::changed)) request(WatchMachine.Step.UPDATE);
     }
 
     private void walk() throws InterruptedException {
@@ -220,7 +235,7 @@ final class WatchLoop {
 
     private void follow() {
         try {
-            if (!events.follow(record().settings())) return;
+            if (!events.follow(record().settings(), folder.scanOptions())) return;
             isWalked = false;
             folder.cache().clear();
             request(WatchMachine.Step.WALK);

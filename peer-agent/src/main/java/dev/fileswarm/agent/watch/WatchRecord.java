@@ -146,6 +146,11 @@ record WatchRecord(
             return "sync " + ShellWord.of(path) + " " + ShellWord.of(target());
         }
 
+        /** The arguments of the command that updates the folder by hand. */
+        String updateCommand() {
+            return "get " + ShellWord.of(target()) + " -o " + ShellWord.of(path);
+        }
+
         /** The arguments of the push by hand that releases the watch. */
         String command() {
             Stream<String> links = switch (options.links()) {

@@ -1,21 +1,25 @@
 package dev.fileswarm.agent.watch;
 
+import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
+import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.FolderCache;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.folder.served.ServedCopy;
+import dev.fileswarm.agent.folder.served.ServedCopyFolder;
 import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.KnownVersion;
-import dev.fileswarm.agent.folder.working.Lineage;
 import dev.fileswarm.agent.history.store.Intake;
 import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -23,6 +27,7 @@ import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.artifact.PushWarning.Kind;
+import dev.fileswarm.agent.service.artifact.SyncChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
@@ -54,6 +59,9 @@ final class WatchedPush implements PushSupervisor {
     private boolean isListed;
     private boolean wasUpdated;
     private long skipped;
+    private @Nullable ScanMemory memory;
+    private Lineage deferredVersion = Lineage.NONE;
+    private TreeChanges changes = new TreeChanges.Builder().build();
     private Deletions deletions = Deletions.NONE;
 
     /** @param former null for the push that starts the watch */
@@ -72,9 +80,14 @@ final class WatchedPush implements PushSupervisor {
         this.cache = cache;
     }
 
-    /** Lets the push of a sync go past a version of its tag. */
-    WatchedPush skipping(long number) {
-        skipped = number;
+    /**
+     * Makes this a push of a running sync.
+     *
+     * @param skippedVersion a version of the tag to go past; 0 for none
+     */
+    WatchedPush ofSync(long skippedVersion, ScanMemory scans) {
+        skipped = skippedVersion;
+        memory = scans;
         return this;
     }
 
@@ -117,6 +130,10 @@ final class WatchedPush implements PushSupervisor {
                         .orElse(Peak.of(version)),
                 Optional.ofNullable(sync())
                         .map(state -> state.afterPush(report.created(), deletions))
+                        .map(state -> report.created()
+                                ? state.noting(SyncChange.of(
+                                        version.number(), List.of(version.pushedBy()), version.time(), changes))
+                                : state)
                         .orElse(null));
     }
 
@@ -158,10 +175,35 @@ final class WatchedPush implements PushSupervisor {
                 && !checkout.version()
                         .map(KnownVersion::tree)
                         .equals(Optional.of(former.last().tree()));
+        if (sync() != null && checkout != null) examineBase(checkout);
         if (wasUpdated && cache != null) cache.clear(); // the events of the update may still be on their way
-        screen = new ChangeScreen(
-                settings.folder(), checkout == null ? null : checkout.base(), readiness, standIns, accepted(), cache);
+        screen = new ChangeScreen(settings.folder(), checkout, sync() != null, readiness, standIns, accepted(), cache);
         return options.withoutEditorFiles().withScreen(screen);
+    }
+
+    /** The stand-ins of deferred files complete a version. An update that was cut short has none, and must be finished first. */
+    private void examineBase(Checkout checkout) throws AgentException {
+        List<KnownVersion> versions = checkout.ancestry().parts();
+        if (!checkout.deferredFilesInUse().isEmpty())
+            deferredVersion = versions.getLast().lineage();
+        else if (versions.size() > 1 && skipped == 0)
+            throw ErrorCode.NOT_CURRENT.exception(
+                    settings.path() + " is still being updated", Advice.toRepeat("repeat the command in a moment"));
+    }
+
+    @Override
+    public Deferral deferral() {
+        return screen == null ? Deferral.NONE : screen.deferral();
+    }
+
+    @Override
+    public @Nullable TreeMetadata keptScan() {
+        return memory == null ? null : memory.failedScan();
+    }
+
+    @Override
+    public boolean keepScan(ServedCopyFolder scan) {
+        return memory != null && memory.keep(scan);
     }
 
     @Override
@@ -194,20 +236,26 @@ final class WatchedPush implements PushSupervisor {
 
     /** History undoes a small deletion, so a sync holds only for a large one. A push by hand confirms that, and starts the count again. */
     @Override
-    public void reviewChanges(Supplier<Stream<EntryPair>> changes) throws AgentException {
+    public void reviewChanges(Supplier<Stream<EntryPair>> all) throws AgentException {
         SyncState sync = sync();
-        if (sync == null || readiness.isByHand()) return;
-        List<TreeEntry.File> dropped = Deletions.droppedBy(changes);
-        deletions = sync.deletions().plus(dropped.size(), System.currentTimeMillis());
-        Optional<String> objection =
-                deletions.objectionTo(dropped, new Intake(parts.sync().history(), settings.artifact()));
-        if (objection.isPresent()) throw refusal(objection.get());
+        if (sync == null) return;
+        Supplier<Stream<EntryPair>> own =
+                () -> all.get().filter(pair -> !deferral().has(pair.any().path()));
+        TreeChanges.Builder builder = new TreeChanges.Builder();
+        own.get().forEach(builder::add);
+        changes = builder.build();
+        if (readiness.confirms()) return;
+        List<TreeEntry.File> dropped = Deletions.droppedBy(own);
+        deletions = sync.pushed().after(own, dropped, System.currentTimeMillis());
+        Optional<String> objection = deletions.objectionTo(
+                dropped, new Intake(parts.sync().history(), settings.artifact()), "on every machine");
+        if (objection.isPresent()) throw refusal("it " + objection.get());
     }
 
     @Override
     public Lineage carried() {
         SyncState sync = sync();
-        return sync == null ? Lineage.NONE : sync.carried();
+        return sync == null ? Lineage.NONE : sync.carried().union(deferredVersion);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.artifact.SyncPreview;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.artifact.SyncRole;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,9 +69,19 @@ public final class Watches implements AutoCloseable {
     public Watches(WatchParts parts, Path storeFolder) throws IOException {
         this.parts = parts;
         this.store = new WatchStore(storeFolder);
+        parts.sync().history().keepListing(this::ancestors);
         for (WatchRecord record : store.load(problem -> parts.notices()
                 .alert(Advice.of(problem + "; to watch it again: ").command("push PATH NAME --watch"))))
             install(record, Map.of(), /* isRestored= */ true);
+    }
+
+    /** The versions whose indexes the syncs want history to keep. */
+    Set<Reference> ancestors() {
+        return records().stream()
+                .flatMap(record -> Stream.ofNullable(record.sync())
+                        .filter(sync -> sync.ancestor() > 0)
+                        .map(sync -> record.settings().artifact().at(new Reference.Version(sync.ancestor()))))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the words of {@code withdraw} that name no watch, for a home whose agent is not running. */
@@ -117,11 +131,24 @@ public final class Watches implements AutoCloseable {
             if (request.watchKeep() != null) requireNoSync(settings.get().target());
             return whilePaused(
                     settings.get().target(),
-                    stopped -> pushByHand(request, settings.get(), stopped, recordOf(stopped), null, listener));
+                    stopped -> pushByHand(
+                            confirming(request, recordOf(stopped)),
+                            settings.get(),
+                            stopped,
+                            recordOf(stopped),
+                            null,
+                            listener));
         }
         PushReport report = parts.publisher().push(request, PushSupervisor.NONE, listener);
         if (loops.containsKey(parts.publisher().tagOf(request.target()))) checkTags();
         return report;
+    }
+
+    private static PushRequest confirming(PushRequest request, @Nullable WatchRecord watch) {
+        if (watch == null || watch.sync() == null) return request;
+        Map<String, String> attributes = new HashMap<>(request.attributes());
+        attributes.putAll(SyncMark.CONFIRMED.attributes());
+        return request.toBuilder().attributes(attributes).build();
     }
 
     private void requireNoSync(Reference tag) throws AgentException {
@@ -142,10 +169,9 @@ public final class Watches implements AutoCloseable {
         Reference tag = start.settings().target();
         whilePaused(tag, stopped -> {
             WatchRecord received = start.receive(recordOf(stopped), store::save, listener);
-            SyncState state =
-                    received == null ? SyncState.of(SyncRole.WRITER) : Objects.requireNonNull(received.sync());
-            if (received != null && state.role() == SyncRole.READER) replace(stopped, received, Map.of());
-            else pushByHand(start.firstPush(), start.settings(), stopped, received, state, listener);
+            if (received == null)
+                pushByHand(start.firstPush(), start.settings(), stopped, null, SyncState.of(SyncRole.WRITER), listener);
+            else join(start, received, stopped, listener);
             return tag;
         });
         start.addMembers();
@@ -154,6 +180,20 @@ public final class Watches implements AutoCloseable {
             throw ErrorCode.NOT_CURRENT.exception(
                     "the sync was withdrawn while it started", Advice.toRepeat("repeat the command"));
         return loop.status();
+    }
+
+    /** The sync starts even if its first push has to wait, for a newer version or for the confirmation of a deletion. */
+    private void join(SyncStart start, WatchRecord received, @Nullable WatchLoop stopped, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        try {
+            if (Objects.requireNonNull(received.sync()).role() == SyncRole.READER) replace(stopped, received, Map.of());
+            else pushByHand(start.firstPush(), start.settings(), stopped, received, null, listener);
+        } catch (AgentException e) {
+            if (Stream.of(ErrorCode.NOT_CURRENT, ErrorCode.UNSAFE_PUSH, ErrorCode.EMPTY_PUSH)
+                    .noneMatch(e::is)) throw e;
+            listener.on(new AgentEvent.Warning("your changes are not published yet: " + e.getMessage()));
+            replace(stopped, received, Map.of());
+        }
     }
 
     public SyncPreview previewSync(SyncRequest request, AgentListener listener)
@@ -230,7 +270,7 @@ public final class Watches implements AutoCloseable {
         }
     }
 
-    /** @param newSync the state of a sync that this push starts; null for any other push */
+    /** @param newSync the state of a sync whose artifact this push creates; null for any other push */
     private PushReport pushByHand(
             PushRequest request,
             WatchRecord.Settings settings,
@@ -249,7 +289,7 @@ public final class Watches implements AutoCloseable {
                     listener.on(new AgentEvent.Warning("this version lacks the changes to "
                             + WatchedFolder.describe(unfinished) + "; they follow when they are finished"));
                 WatchRecord record = push.recordAfter(report);
-                if (newSync != null && record.sync() == null) record = record.with(newSync);
+                if (newSync != null) record = record.with(newSync);
                 if (request.watchKeep() != null || stopped != null) replace(stopped, record, unfinished);
                 return report;
             } catch (AgentException e) {
@@ -287,9 +327,7 @@ public final class Watches implements AutoCloseable {
 
     /** Makes the watches look at their tags now, after this machine has moved one. */
     public void checkTags() {
-        loops.values()
-                .forEach(loop ->
-                        loop.request(loop.record().sync() == null ? WatchMachine.Step.TIDY : WatchMachine.Step.UPDATE));
+        loops.values().forEach(WatchLoop::lookAtTag);
     }
 
     public boolean has(String word) {

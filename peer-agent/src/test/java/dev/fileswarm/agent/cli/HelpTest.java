@@ -36,6 +36,7 @@ class HelpTest {
         assertThat(help)
                 .containsSubsequence(
                         "fileswarm join",
+                        "fileswarm sync",
                         "fileswarm push",
                         "--watch",
                         "fileswarm subscribe",

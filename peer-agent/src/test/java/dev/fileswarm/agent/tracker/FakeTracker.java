@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.tracker.artifact.FoundPaths;
+import dev.fileswarm.agent.tracker.machine.Quota;
 import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
@@ -40,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class FakeTracker implements AutoCloseable {
     public static final String TRACKER_ID = "test-cluster";
+    private volatile List<Quota> quotas = List.of();
 
     /** The time of whatever the fake keeps no time for. */
     public static final String LONG_AGO = "2026-01-01T00:00:00Z";
@@ -197,6 +199,10 @@ public final class FakeTracker implements AutoCloseable {
     }
 
     /** Answers nothing but that it is not ready, and its streams are over; or is back. */
+    public void quotas(List<Quota> ofEveryPeer) {
+        quotas = ofEveryPeer;
+    }
+
     public void away(boolean isAway) {
         intercept(request -> isAway ? problem(503, "store-unavailable", "not now") : null);
         if (isAway) people.breakStreams();
@@ -344,7 +350,12 @@ public final class FakeTracker implements AutoCloseable {
             case "POST sessions" -> signIn(body);
             case "GET sessions" ->
                 last.equals("quotas")
-                        ? Map.of("quotas", List.of())
+                        ? Map.of(
+                                "quotas",
+                                quotas.stream()
+                                        .map(quota -> Map.of(
+                                                "name", quota.name(), "used", quota.used(), "limit", quota.limit()))
+                                        .toList())
                         : Map.of("reused", false, "earlierAgents", List.of());
             case "DELETE sessions" -> signOut(request);
             case "GET peers" ->

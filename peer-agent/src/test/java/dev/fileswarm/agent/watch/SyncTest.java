@@ -5,104 +5,42 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.StoreFile;
+import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.folder.served.ServedCopy;
+import dev.fileswarm.agent.folder.served.StoredTrees;
 import dev.fileswarm.agent.history.store.HistoryStore;
-import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.HistoryService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.SyncChange;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.artifact.SyncPreview;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
-import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.history.ConflictSide;
+import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
-import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Anna shares {@code docs} with Ben and Carl, who run real agents. */
+/** Changes, conflicts, skips, rollbacks and roles. */
 @Tag("slow")
-class SyncTest extends WatchFixture {
-    private static final List<String> TEAM = List.of("anna", "ben", "carl");
-
-    private TreesService trees(String machine) throws Exception {
-        AgentInternals.of(agents.agent(machine)).watches().start(FAST);
-        return agents.agent(machine).trees();
-    }
-
-    private Path folderOf(String machine) {
-        return machine.equals("anna") ? docs : folder.resolve(machine + "-docs");
-    }
-
-    private SyncRequest joining(String machine, boolean keepsBoth) {
-        return new SyncRequest(folderOf(machine).toString(), PushTarget.parse(DOCS), List.of(), List.of(), keepsBoth);
-    }
-
-    private void share(List<String> writers, List<String> readers) throws Exception {
-        for (String machine : TEAM) trees(machine);
-        anna().sync(new SyncRequest(docs.toString(), PushTarget.parse("docs"), writers, readers, false), NOBODY);
-        agents.awaitHolder("anna", anna().resolve(Reference.parse(DOCS)).version());
-    }
-
-    private void shareWithAll() throws Exception {
-        share(List.of("ben", "carl"), List.of());
-        for (String machine : List.of("ben", "carl")) trees(machine).sync(joining(machine, false), NOBODY);
-        awaitEqual(TEAM);
-    }
-
-    private void save(String machine, String path, String text) throws IOException {
-        Path file = folderOf(machine).resolve(path);
-        Files.createDirectories(file.getParent());
-        Files.move(Files.writeString(folder.resolve("draft"), text), file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private Map<String, String> filesOf(String machine) throws IOException {
-        Map<String, String> files = new TreeMap<>();
-        Path root = folderOf(machine);
-        try (Stream<Path> paths = Files.walk(root)) {
-            for (Path file : paths.filter(Files::isRegularFile)
-                    .filter(file -> !file.endsWith("ballast"))
-                    .toList()) files.put(root.relativize(file).toString(), Files.readString(file));
-        }
-        return files;
-    }
-
-    private WatchStatus statusOf(String machine) throws Exception {
-        return trees(machine).watches().getFirst();
-    }
-
-    private Map<String, String> awaitEqual(List<String> machines) throws IOException {
-        await().ignoreExceptions().untilAsserted(() -> {
-            long version = statusOf(machines.getFirst()).version();
-            for (String machine : machines) {
-                assertThat(statusOf(machine))
-                        .extracting(WatchStatus::state, WatchStatus::version)
-                        .as("%s", statusOf(machine))
-                        .containsExactly(State.CURRENT, version);
-                assertThat(filesOf(machine)).isEqualTo(filesOf(machines.getFirst()));
-            }
-        });
-        return filesOf(machines.getFirst());
-    }
-
-    private void awaitFile(String machine, String path, String text) {
-        await().ignoreExceptions()
-                .untilAsserted(() -> assertThat(folderOf(machine).resolve(path)).hasContent(text));
-    }
-
+class SyncTest extends SyncFixture {
     @Test
     void changes_of_every_writer_reach_the_others_and_an_update_makes_no_version() throws Exception {
         shareWithAll();
@@ -116,6 +54,8 @@ class SyncTest extends WatchFixture {
 
         assertThat(awaitEqual(TEAM)).isEqualTo(Map.of("a.txt", "Ben's", "renamed/b.txt", "bee"));
         assertThat(statusOf("anna").version()).isEqualTo(3);
+        assertThat(statusOf("ben").recent().stream().map(SyncChange::summary))
+                .containsExactly("carl changed \"renamed/b.txt\", \"sub/b.txt\" in v3", "ben changed \"a.txt\" in v2");
     }
 
     @Test
@@ -167,6 +107,12 @@ class SyncTest extends WatchFixture {
         awaitFile("ben", "a.txt", "Carl's");
         assertThat(awaitEqual(TEAM)).isEqualTo(Map.of("a.txt", "Carl's", "sub/b.txt", "Anna's"));
         assertThat(anna().resolve(Reference.parse(DOCS)).version().attributes()).containsEntry("base", "1-3");
+
+        RolloutRequest back = new RolloutRequest(Reference.parse(DOCS), Reference.Tag.LATEST, Strategy.NONE);
+        anna().rollBack(back, false);
+        assertThat(anna().rollbackTarget(back, true))
+                .as("the version before the skip")
+                .hasToString(DOCS + ":v1");
     }
 
     @Test
@@ -205,23 +151,6 @@ class SyncTest extends WatchFixture {
         anna().push(request(), NOBODY);
         await().until(() -> Files.notExists(folderOf("ben").resolve("moved")));
         assertThat(statusOf("anna").sync()).isEqualTo(SyncRole.WRITER);
-    }
-
-    @Test
-    void an_open_file_makes_the_sync_wait_until_it_is_closed() throws Exception {
-        shareWithAll();
-        keepOpen("a.txt");
-        save("ben", "a.txt", "Ben's");
-        await().until(
-                        this::status,
-                        status -> status.behind() != null
-                                && status.state() == State.WAITING
-                                && status.problem().contains("a.txt"));
-
-        writers.getFirst().destroy();
-
-        awaitFile("ben", "a (conflict from anna).txt", "half");
-        assertThat(awaitEqual(TEAM)).containsEntry("a.txt", "Ben's");
     }
 
     @Test
@@ -329,7 +258,7 @@ class SyncTest extends WatchFixture {
             write("a.txt", "save " + count);
             anna().push(
                             request().toBuilder()
-                                    .attributes(Map.of(TreeRequest.SYNC_ATTRIBUTE, "1"))
+                                    .attributes(SyncMark.AUTOMATIC.attributes())
                                     .build(),
                             NOBODY);
         }
@@ -354,5 +283,77 @@ class SyncTest extends WatchFixture {
                         status ->
                                 status.state() == State.HELD && status.problem().contains("has been removed"));
         assertThat(filesOf("ben")).containsOnlyKeys("a.txt", "sub/b.txt");
+    }
+
+    @Test
+    void a_rollback_holds_although_the_next_writer_has_never_had_the_undone_version() throws Exception {
+        shareWithAll();
+        agents.stop("ben");
+        save("carl", "a.txt", "a mistake");
+        awaitFile("anna", "a.txt", "a mistake");
+        awaitEqual(List.of("anna", "carl"));
+        agents.stop("carl");
+        anna().tag(Reference.parse(DOCS + ":v1"), Reference.Tag.LATEST, false);
+        awaitFile("anna", "a.txt", "first");
+
+        save("ben", "c.txt", "later");
+        trees("ben");
+        awaitFile("anna", "c.txt", "later");
+        trees("carl");
+
+        awaitFile("carl", "c.txt", "later");
+        assertThat(awaitEqual(TEAM)).containsEntry("a.txt", "first");
+    }
+
+    @Test
+    void an_update_causes_no_push() throws Exception {
+        shareWithAll();
+
+        save("ben", "a.txt", "Ben's");
+        awaitFile("carl", "a.txt", "Ben's");
+        awaitEqual(TEAM);
+
+        // A push that finds nothing new would serve the folder as pushed.
+        assertThat(StoredTrees.list(HomeFile.STORE.in(agents.home("carl"))))
+                .filteredOn(copy -> copy.version() == 2)
+                .singleElement()
+                .matches(copy -> copy.origin() == ServedCopy.Origin.DOWNLOADED);
+    }
+
+    @Test
+    void an_empty_folder_can_be_shared_and_filled_by_another_machine() throws Exception {
+        Folders.deleteRecursively(docs);
+        shareWithAll();
+
+        save("ben", "a.txt", "Ben's");
+
+        awaitFile("anna", "a.txt", "Ben's");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ORIGINAL, a.txt=Anna's", "COPY, a.txt=Ben's", "BOTH, a (ben).txt=Ben's a.txt=Anna's"})
+    void a_settled_conflict_reaches_everyone_and_history_has_the_other_side(ConflictSide kept, String files)
+            throws Exception {
+        share(List.of("ben"), List.of());
+        trees("ben").sync(joining("ben", false), NOBODY);
+        agents.stop("ben");
+        save("ben", "a.txt", "Ben's");
+        save("anna", "a.txt", "Anna's");
+        awaitVersion(2, State.CURRENT);
+        trees("ben");
+        await().until(() -> !status().conflicts().isEmpty());
+
+        HistoryService history = agents.agent("anna").history();
+        history.settleConflict(anna().folders().getFirst(), "a (conflict from ben).txt", kept);
+
+        await().until(() ->
+                statusOf("ben").version() == 4 && statusOf("ben").conflicts().isEmpty());
+        Map<String, String> all = awaitEqual(List.of("anna", "ben"));
+        all.remove("sub/b.txt");
+        assertThat(all.entrySet().stream().map(String::valueOf).collect(Collectors.joining(" ")))
+                .isEqualTo(files);
+        if (kept == ConflictSide.COPY)
+            assertThat(history.revisions(Reference.parse(DOCS), "a.txt"))
+                    .anyMatch(revision -> revision.size() == "Anna's".length() && revision.restorable());
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -93,6 +95,31 @@ class MonitoringTest {
 
         Files.move(into, into.resolveSibling("unmounted"));
         assertThat(get("/ready").statusCode()).isEqualTo(503);
+    }
+
+    @Test
+    void a_watch_that_a_colleague_has_overtaken_is_behind_at_once() throws Exception {
+        network.peer("mon-carl");
+        Fileswarm carl = network.home("mon-carl");
+        Fileswarm dora = start("mon-dora", "");
+        Path copy = network.folder("carls").resolve("lab");
+        dora.run("push", network.file("lab/a.txt", 100, 1).getParent().toString(), "--watch")
+                .expect(0);
+        dora.run("writers", "lab", "add", "mon-carl").expect(0);
+        assertThat(value("watch_behind.*")).isZero();
+        assertThat(value("watch_held.*")).isZero();
+
+        carl.run("get", "mon-dora/lab", "-o", copy.toString()).expect(0);
+        Files.writeString(copy.resolve("b.txt"), "by Carl");
+        carl.run("push", copy.toString(), "mon-dora/lab").expect(0);
+
+        // Without an event, the watch would look at its tag after a minute.
+        await().atMost(Duration.ofSeconds(30)).until(() -> value("watch_held.*") == 1);
+        assertThat(value("watch_behind.*")).isOne();
+        assertThat(value("watch_version.*")).isOne();
+        assertThat(dora.run("status").err())
+                .contains("is behind: mon-carl has pushed")
+                .doesNotContain("warning");
     }
 
     @Test

@@ -156,7 +156,7 @@ record DownloadServices(
         JobManager jobs = opened.add(new JobManager(
                 storage.catalogue(), targets, formerFiles, unfinished, line, storage.shares()::seeded, log::say));
 
-        TreeEstimates estimates = new TreeEstimates(indexes, held);
+        TreeEstimates estimates = new TreeEstimates(indexes, held, restorer);
         SyncParts sync = new SyncParts(
                 settings.name(),
                 artifacts,

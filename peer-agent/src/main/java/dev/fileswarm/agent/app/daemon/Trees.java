@@ -122,6 +122,11 @@ record Trees(
     }
 
     @Override
+    public Map<String, List<String>> conflicts() {
+        return shared.workingCopies().conflicts();
+    }
+
+    @Override
     public List<FolderStatus> foldersAt(String path) throws IOException {
         return Files.exists(Path.of(path)) ? shared.workingCopies().listAt(RealPaths.of(Path.of(path))) : List.of();
     }

@@ -6,36 +6,58 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
+import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.content.tree.PathList;
+import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.watch.Watches;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** What {@code status} and {@code shares} say about watched folders. */
+/** What {@code status} and {@code shares} say about watched folders, and about the conflict copies in any working copy. */
 @NullMarked
-public record WatchReport(List<WatchStatus> watches, List<String> idlePaths) {
+public record WatchReport(List<WatchStatus> watches, List<String> idlePaths, Map<String, List<String>> conflicts) {
 
     private static final int WATCHES_REVISION = 6;
+    private static final int MAX_CHANGES = 3;
 
     /** Asks the running agent. Without one, or with one of an earlier release, the stored watches are idle. */
     public static WatchReport of(Invocation invocation) throws IOException {
         List<String> stored = Watches.storedPaths(invocation.home().file(HomeFile.STORE));
         Optional<LocalApiAddress> address =
                 invocation.agent().address().filter(agent -> agent.revision() >= WATCHES_REVISION);
-        if (stored.isEmpty() || address.isEmpty()) return new WatchReport(List.of(), stored);
+        List<WatchStatus> running = List.of();
         try {
-            return new WatchReport(
-                    new LocalApiClient(address.get()).agent().trees().watches(), List.of());
+            if (!stored.isEmpty() && address.isPresent())
+                running = new LocalApiClient(address.get()).agent().trees().watches();
         } catch (ConnectException | AgentException ended) {
-            return new WatchReport(List.of(), stored);
+            // Its watches are idle.
         }
+        return new WatchReport(running, running.isEmpty() ? stored : List.of(), conflictsOf(invocation, running));
+    }
+
+    private static Map<String, List<String>> conflictsOf(Invocation invocation, List<WatchStatus> watches)
+            throws IOException {
+        Map<String, List<String>> byFolder =
+                WorkingCopies.read(invocation.home().file(HomeFile.STORE)).conflicts();
+        for (WatchStatus watch : watches) {
+            if (!watch.conflicts().isEmpty()) byFolder.put(watch.path(), watch.conflicts());
+        }
+        return byFolder;
+    }
+
+    /** The fields of a watch in a JSON result. */
+    public static Map<String, Object> fieldsOf(WatchStatus watch) {
+        Map<String, Object> fields = RecordFields.of(watch);
+        fields.put("activity", watch.activity());
+        return fields;
     }
 
     /** Warns that moving a tag to this version holds the tag's watch. */
@@ -52,22 +74,28 @@ public record WatchReport(List<WatchStatus> watches, List<String> idlePaths) {
     /** Prints notes and warnings, and returns the fields for the JSON result. */
     public Map<String, Object> print(Output output) {
         for (WatchStatus watch : watches) {
-            watch.warning().ifPresentOrElse(output::warn, () -> output.note(watch.summary()));
-            if (!watch.conflicts().isEmpty())
-                output.note(watch.path() + " has conflict copies: "
-                        + new PathList(watch.conflicts().size(), watch.conflicts()).names(PathList.MAX_NOTED)
-                        + "; merge each into the file beside it, and then delete it");
+            if (watch.isOvertaken()) watch.warning().ifPresent(output::note);
+            else watch.warning().ifPresentOrElse(output::warn, () -> output.note(watch.summary()));
+            watch.recent().stream()
+                    .limit(MAX_CHANGES)
+                    .forEach(change -> output.note(change.summary() + ", at "
+                            + Times.local(change.time().toString())));
             if (watch.polling() != null)
                 output.note(
                         watch.path() + " is scanned at intervals, which is slower (" + watch.polling()
                                 + "); on Linux, raise fs.inotify.max_user_watches and max_user_instances, and restart the agent");
         }
+        conflicts.forEach((path, copies) -> output.note(path + " has conflict copies: "
+                + new PathList(copies.size(), copies).names(PathList.MAX_NOTED)
+                + "; merge each into the file beside it, and then delete it"));
         for (String path : idlePaths)
             output.warn(Advice.of("changes in " + path
                             + " are pushed only while an agent of this release runs; to keep one running: ")
                     .command("service install"));
-        return watches.isEmpty()
-                ? Map.of()
-                : Map.of("watches", watches.stream().map(RecordFields::of).toList());
+        Map<String, Object> fields = new LinkedHashMap<>();
+        if (!watches.isEmpty())
+            fields.put("watches", watches.stream().map(WatchReport::fieldsOf).toList());
+        if (!conflicts.isEmpty()) fields.put("conflicts", conflicts);
+        return fields;
     }
 }

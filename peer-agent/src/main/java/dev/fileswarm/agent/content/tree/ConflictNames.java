@@ -3,6 +3,8 @@ package dev.fileswarm.agent.content.tree;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -17,7 +19,31 @@ public final class ConflictNames {
     private static final Pattern SHARED_NAME =
             Pattern.compile("(?s).+ \\(conflict from [^ ()]+( [0-9]+)?\\)(\\.tar)?(\\.[^.]*)?");
 
+    private static final Pattern EITHER_NAME =
+            Pattern.compile("(?s)(.+) \\(conflict(?:,| from) ([^ ()]+)(?: [0-9]+)?\\)((?:\\.tar)?(?:\\.[^.]*)?)");
+
     private ConflictNames() {}
+
+    /**
+     * What the name of a conflict copy says.
+     *
+     * @param original the name of the other side
+     * @param user the machine whose side the copy is
+     */
+    public record Origin(String original, String user) {
+        /** Returns a free name beside the copy that still names the user, but marks no conflict. */
+        public Path settledName(Path copy) {
+            return free(copy.resolveSibling(original), " (" + user);
+        }
+    }
+
+    /** Empty unless the name is that of a conflict copy, of either kind. */
+    public static Optional<Origin> originOf(String name) {
+        Matcher parts = EITHER_NAME.matcher(name);
+        return parts.matches()
+                ? Optional.of(new Origin(parts.group(1) + parts.group(3), parts.group(2)))
+                : Optional.empty();
+    }
 
     public static boolean isShared(String name) {
         return name.contains(SHARED_MARK) && SHARED_NAME.matcher(name).matches();
@@ -29,11 +55,14 @@ public final class ConflictNames {
 
     /** Returns a free name beside a file. */
     public static Path beside(Path file, String user, boolean isShared) {
+        return free(file, (isShared ? SHARED_MARK : MARK) + user);
+    }
+
+    private static Path free(Path file, String mark) {
         String name = file.getFileName().toString();
 
         for (int number = 1; ; number++) {
-            Path free = file.resolveSibling(FileNames.marked(
-                    name, (isShared ? SHARED_MARK : MARK) + user + (number == 1 ? "" : " " + number) + ")"));
+            Path free = file.resolveSibling(FileNames.marked(name, mark + (number == 1 ? "" : " " + number) + ")"));
             if (!Files.exists(free, LinkOption.NOFOLLOW_LINKS)) return free;
         }
     }

@@ -1,6 +1,9 @@
 package dev.fileswarm.agent.content.tree;
 
+import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -79,5 +82,31 @@ public record TreeMetadata(Path folder) {
     /** What the ignore files and patterns of a push have left out. Absent if there is nothing to remember. */
     public Path leftOut() {
         return folder.resolve("left-out.json");
+    }
+
+    /** The folder of the files that are read in place of the user's, which lack this tree's bytes. Absent if there are none. */
+    public Path standIns() {
+        return folder.resolve("stand-ins");
+    }
+
+    /** Where the stand-in for a path of the tree is, if it has one. */
+    public Path standIn(String path) {
+        return standIns()
+                .resolve(Digest.of(Digest.newSha256().digest(path.getBytes(StandardCharsets.UTF_8)))
+                        .toString());
+    }
+
+    public Deferral readDeferral() throws IOException {
+        return Files.exists(deferral()) ? StoredJson.read(deferral(), Deferral.class) : Deferral.NONE;
+    }
+
+    public void writeDeferral(Deferral paths) throws IOException {
+        if (!paths.isEmpty())
+            Files.writeString(
+                    deferral(), StoredJson.text(paths), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+    }
+
+    private Path deferral() {
+        return folder.resolve("deferred.json");
     }
 }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.download.tree;
 import dev.fileswarm.agent.artifact.TagReading;
 import dev.fileswarm.agent.artifact.VersionLookup;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
@@ -12,6 +13,7 @@ import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -30,6 +32,8 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class LostVersions implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LostVersions.class);
+
+    private static final int MAX_LISTED = 20;
 
     private final TrackerClient tracker;
     private final VersionLookup lookup;
@@ -96,11 +100,11 @@ public final class LostVersions implements AutoCloseable {
         boolean isAsked = from == null || from.equalsIgnoreCase(publisher);
         if (!isAsked) return lost(request, null, null);
         String pushed = publisher + " has pushed " + request.tree().reference();
-        String remedy = "a writer that has it in its history can serve it again: "
-                + Advice.ofCommand("tag " + request.tree().reference() + " restored")
-                        .text();
-        if (!isOnline(publisher))
-            return lost(request, null, pushed + ", and is offline; start that agent, or " + remedy);
+        String remedy = Advice.of("a writer that has it in its history can serve it again: ")
+                .command("tag " + request.tree().reference() + " restored")
+                .text();
+        if (!tracker.isOnline(new PeerName(publisher)))
+            return lost(request, null, pushed + ", and is offline; start that agent" + alternativesTo(request.tree()));
         return lost(
                 request,
                 publisher + " has changed or withdrawn the files of "
@@ -108,13 +112,21 @@ public final class LostVersions implements AutoCloseable {
                 pushed + "; " + remedy);
     }
 
-    /** A writer may be a key without a machine. */
-    private boolean isOnline(String publisher) throws TrackerException {
-        try {
-            return tracker.peer(new PeerName(publisher)).online();
-        } catch (TrackerProblemException e) {
-            return false;
-        }
+    /** No other machine has had the version, or it would still serve it or have a later one. */
+    private String alternativesTo(TreeRequest tree) throws TrackerException {
+        ArtifactId artifact = tree.artifact();
+        Optional<SignedVersion> available =
+                tracker.artifacts().versions(artifact.owner(), artifact.name(), null, MAX_LISTED).items().stream()
+                        .filter(version -> version.number() < tree.version() && version.completeCopies() > 0)
+                        .findFirst();
+        return available
+                .map(version -> Advice.of(", or take the newest version that is online: ")
+                        .command("get "
+                                + ShellWord.of(ArtifactVersion.of(version).reference())))
+                .orElse(Advice.NONE)
+                .and("; a machine that stays on prevents this with: ")
+                .command("subscribe " + ShellWord.of(artifact) + " --archive --into FOLDER")
+                .text();
     }
 
     /** A version whose publisher is only offline is not given up for another that has no copy either. */

@@ -19,12 +19,14 @@ import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.content.tree.staging.UpdateRules;
 import dev.fileswarm.agent.folder.served.HeldTrees;
+import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.folder.working.FolderEvent;
 import dev.fileswarm.agent.folder.working.KnownVersion;
 import dev.fileswarm.agent.folder.working.Part;
 import dev.fileswarm.agent.history.HistoryRecorder;
 import dev.fileswarm.agent.history.Supersession;
+import dev.fileswarm.agent.history.restore.Restorer;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.usage.FileUsage;
@@ -66,6 +68,7 @@ final class TargetWorkingCopy implements Closeable {
     private @Nullable Superseded superseded;
     private @Nullable Checkout checkout;
     private @Nullable BlockHashFile blockHashes;
+    private @Nullable AncestorBase ancestor;
 
     TargetWorkingCopy(FetchRequest request, TreeRequest tree, TreeIndex index, HeldTrees held) {
         this.request = request;
@@ -79,7 +82,8 @@ final class TargetWorkingCopy implements Closeable {
 
     /** Opens the base of a target that exists, and is of the tree's kind. Null if it has none. */
     @Nullable
-    BaseFiles openBase(HashProgress progress) throws AgentException, IOException, InterruptedException {
+    BaseFiles openBase(Restorer history, HashProgress progress)
+            throws AgentException, IOException, InterruptedException {
         Path path = RealPaths.of(request.target());
         mode = request.destination().force() ? FolderEvent.Mode.OVERWRITTEN : FolderEvent.Mode.UPDATED;
         Optional<Checkout> found = held.folder(path, tree.artifact()).open();
@@ -93,6 +97,13 @@ final class TargetWorkingCopy implements Closeable {
             return null;
         }
         checkout = found.get();
+        if (rules() == UpdateRules.DIVERGED && part.coversAll())
+            ancestor = AncestorBase.open(
+                    checkout,
+                    part.version(),
+                    tree.artifact(),
+                    history.recorder().store());
+        if (ancestor != null) return ancestor.files();
         hasDiverged = rules() == UpdateRules.DIVERGED;
         blockHashes = checkout.version()
                 .flatMap(version -> held.blockHashesAt(path, version.tree()))
@@ -103,6 +114,7 @@ final class TargetWorkingCopy implements Closeable {
     UpdateRules rules() throws IOException {
         if (request.destination().force()) return UpdateRules.FORCED;
         if (checkout == null) return UpdateRules.DOWNLOADED;
+        if (ancestor != null) return UpdateRules.PUSHED;
         return checkout.rulesFor(part.version(), request.destination().runsByItself());
     }
 
@@ -114,7 +126,8 @@ final class TargetWorkingCopy implements Closeable {
     /** Fails if the plan would lose the user's data, and names the files. */
     void requireNoConflict(UpdatePlan plan) throws AgentException, IOException {
         // This spares a person the wait for the download. The check that counts is made just before the placement.
-        if (!request.destination().force() && !request.destination().runsByItself()) checkWriters(plan, _ -> {});
+        if (!request.destination().force() && !request.destination().runsByItself())
+            checkWriters(plan, /* mayDefer= */ false, _ -> {});
         if (plan.conflicts().count() == 0
                 || (request.destination().conflictLabel() != null
                         && (plan.canKeepBoth() || request.destination().runsByItself()))) return;
@@ -131,10 +144,15 @@ final class TargetWorkingCopy implements Closeable {
                         + "move those files away and update again, or add --force to discard all your changes"));
     }
 
-    /** Fails if a program is writing a file that the plan replaces. With {@code --force}, only warns. */
-    private void checkWriters(UpdatePlan plan, AgentListener listener) throws AgentException, IOException {
+    /** Fails if a program is writing a file that the plan replaces. With {@code --force}, only warns. A sync defers such files. */
+    private void checkWriters(UpdatePlan plan, boolean mayDefer, AgentListener listener)
+            throws AgentException, IOException {
         PathList inUse = plan.filesInUse(FileUsage.current(), text -> listener.on(new AgentEvent.Warning(text)));
         if (inUse.count() == 0) return;
+        if (mayDefer
+                && request.destination().runsByItself()
+                && checkout != null
+                && plan.defer(inUse, StandIns.MAX_BYTES)) return;
         String files = "files in " + request.target()
                 + " that a program has open for writing, or that have a \"-wal\" file: " + inUse.names();
         if (!request.destination().force())
@@ -163,11 +181,20 @@ final class TargetWorkingCopy implements Closeable {
                 : held.folder(RealPaths.of(request.target()), tree.artifact()).lock();
     }
 
-    /** Call this with the {@link #lock}, before the first file of the target is replaced. Returns null if the target is created as a whole. */
+    /**
+     * Call this with the {@link #lock}, before the first file of the target is replaced. Returns null if the target is created as a whole.
+     *
+     * @param mayDefer whether the caller can keep the new versions of files that are in use
+     */
     @Nullable
-    Supersession beginUpdate(@Nullable UpdatePlan plan, Path indexFile, HistoryRecorder history, AgentListener listener)
+    Supersession beginUpdate(
+            @Nullable UpdatePlan plan,
+            boolean mayDefer,
+            Path indexFile,
+            HistoryRecorder history,
+            AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        if (plan != null) checkWriters(plan, listener);
+        if (plan != null) checkWriters(plan, mayDefer, listener);
         if (checkout != null && !isCurrent()) checkout.beginUpdate(part, indexFile);
         if (plan == null) return null;
         return history.begin(
@@ -241,6 +268,10 @@ final class TargetWorkingCopy implements Closeable {
         note(plan.keptEdits().changed(), "kept your changes to %s; --force discards them", listener);
         note(plan.keptEdits().removed(), "kept your deletion of %s; --force undoes it", listener);
         if (checkout == null) return;
+        if (ancestor != null)
+            listener.on(new AgentEvent.Note(
+                    "v" + tree.version() + " lacks the changes that you have pushed as v" + checkout.protectedVersion()
+                            + "; they stay in the folder, and your next push publishes them again"));
         if (!request.destination().force()) note(plan.restored(), "restored the deleted %s", listener);
         if (hasDiverged)
             note(
@@ -274,7 +305,8 @@ final class TargetWorkingCopy implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (Closeable _ = checkout) {
+        try (Closeable _ = checkout;
+                Closeable _ = ancestor) {
             if (blockHashes != null) blockHashes.close();
         }
     }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
 import dev.fileswarm.agent.folder.served.HeldTrees;
 import dev.fileswarm.agent.folder.served.IndexCache;
 import dev.fileswarm.agent.folder.served.MetadataSource;
+import dev.fileswarm.agent.history.restore.Restorer;
 import dev.fileswarm.agent.service.download.FetchEstimate;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.UpdatePreview;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Works out what the download of a tree would do. Fetches the tree's metadata, and writes nothing outside the home. Thread-safe. */
 @NullMarked
-public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
+public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees, Restorer history) {
     /** Fails where the download would be refused. */
     public FetchEstimate estimate(FetchRequest.Tree request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
@@ -88,7 +89,8 @@ public record TreeEstimates(TreeIndexes indexes, HeldTrees heldTrees) {
                         new HashingEvents(request.fileName(), listener).as(StepProgress.SEARCHING))) {
             download.requireAcceptable(update.index());
             return summary.of(
-                    update, update.examineTarget(/* mayFollowChanges= */ false).isUpToDate());
+                    update,
+                    update.examineTarget(history, /* mayFollowChanges= */ false).isUpToDate());
         } catch (ScanException e) {
             throw TreeProblems.of(e);
         }

@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,6 +140,14 @@ public final class TreeTarget implements JobTarget {
         TreeReport tree = result.report().tree();
         if (!result.isFinished() || tree == null) return result;
         Superseded recovered = history.recorder().recoveries().of(request.target(), /* isTold= */ job.isAwaited());
+        for (Superseded files :
+                Stream.of(tree.superseded(), recovered).filter(Objects::nonNull).toList())
+            heldTrees
+                    .workingCopies()
+                    .addConflicts(
+                            RealPaths.ofOrSame(request.target()),
+                            download.tree().artifact(),
+                            files.setAside());
         return new JobResult(
                 result.report().ofTree(request.target(), Supersession.conclude(request, tree, recovered)), true);
     }
@@ -173,7 +182,7 @@ public final class TreeTarget implements JobTarget {
                         request, download, lease.index(), heldTrees, hashing.as(StepProgress.SEARCHING));
                 Library.Registration _ = fetcher.reserve(request, update, lease.index(), job, listener)) {
             download.requireAcceptable(update.index());
-            TreePlan.Findings findings = update.examineTarget(mayFollowChanges);
+            TreePlan.Findings findings = update.examineTarget(history, mayFollowChanges);
             TreeSeeder.Arrival arrival = arrivalOf(update);
             if (!findings.isUpToDate()) seeder.forgetDeleted(request.target());
             TreePlan plan = TreePlan.choose(
@@ -299,7 +308,12 @@ public final class TreeTarget implements JobTarget {
                             request, update.index(), update.filter(), update.plan(), job.cancellable(listener));
                     KeyedLock.Held _ = update.targetCopy().lock()) {
                 try (Supersession supersession = update.targetCopy()
-                        .beginUpdate(update.plan(), arrival.indexFile(), history.recorder(), listener)) {
+                        .beginUpdate(
+                                update.plan(),
+                                /* mayDefer= */ false,
+                                arrival.indexFile(),
+                                history.recorder(),
+                                listener)) {
                     tree.place(supersession == null ? null : supersession.displacement());
                     update.targetCopy().settle(supersession);
                 }
@@ -344,8 +358,8 @@ public final class TreeTarget implements JobTarget {
             long bytes = part.receivedBytes();
             events.on(new AgentEvent.Progress("finishing", bytes, bytes, 0, null, List.of(), null));
             try (KeyedLock.Held _ = copy.lock();
-                    Supersession supersession =
-                            copy.beginUpdate(update.plan(), arrival.indexFile(), history.recorder(), events)) {
+                    Supersession supersession = copy.beginUpdate(
+                            update.plan(), /* mayDefer= */ true, arrival.indexFile(), history.recorder(), events)) {
                 if (supersession != null) staged.displaceInto(supersession.displacement());
                 part.finish(request.destination().force(), verified);
                 // The tree is in place, and pruning depends on its record, so a cancellation must not stop this.

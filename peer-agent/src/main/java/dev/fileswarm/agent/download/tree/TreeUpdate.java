@@ -22,6 +22,7 @@ import dev.fileswarm.agent.download.tree.TreePlan.Match;
 import dev.fileswarm.agent.download.tree.TreePlan.Selection;
 import dev.fileswarm.agent.folder.served.HeldTrees;
 import dev.fileswarm.agent.folder.served.LeasedCopy;
+import dev.fileswarm.agent.history.restore.Restorer;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
@@ -111,7 +112,8 @@ final class TreeUpdate implements AutoCloseable {
      *
      * @param mayFollowChanges whether the paths that the version leaves alone need no look
      */
-    Findings examineTarget(boolean mayFollowChanges) throws AgentException, IOException, InterruptedException {
+    Findings examineTarget(Restorer history, boolean mayFollowChanges)
+            throws AgentException, IOException, InterruptedException {
         Path target = request.target();
         boolean force = request.destination().force();
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
@@ -123,7 +125,7 @@ final class TreeUpdate implements AutoCloseable {
         boolean isSubscribed = download.tree().hardLinks() != null;
         Optional<LeasedCopy> subscribed = hasRightKind && isSubscribed ? leaseSubscribed(target) : Optional.empty();
         BaseFiles former = hasRightKind && !isSubscribed
-                ? targetCopy.openBase(progress)
+                ? targetCopy.openBase(history, progress)
                 : subscribed.filter(this::hasSameKind).map(LeasedCopy::files).orElse(null);
         boolean keepsBoth = hasRightKind && request.destination().conflictLabel() != null;
         if (former == null && !force && !keepsBoth) {

@@ -1,8 +1,10 @@
 package dev.fileswarm.agent.fleet.metrics;
 
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.TrafficStatus;
+import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.gateway.GatewayUsage;
 import dev.fileswarm.agent.service.subscription.AbandonedFolder;
@@ -70,6 +72,7 @@ public final class AgentMetrics {
     MetricSnapshots collect() throws AgentException, IOException {
         List<MetricSnapshot> metrics = new ArrayList<>(ofAgent(agent.status(), agent.traffic()));
         metrics.addAll(ofSubscriptions(agent.subscriptions().list()));
+        metrics.addAll(ofWatches(agent.trees().watches()));
         metrics.add(ofAbandoned(abandonedFolders()));
         gatewayUsage.get().ifPresent(usage -> metrics.addAll(ofGateway(usage)));
         return new MetricSnapshots(metrics);
@@ -141,6 +144,26 @@ public final class AgentMetrics {
                 gauge("archive_versions", "How many versions the archive has whole", archived),
                 gauge("archive_newest_version", "The newest of them, or 0", newestArchived),
                 gauge("subscription_state", "1 for the state that the subscription is in", states));
+    }
+
+    private static List<MetricSnapshot> ofWatches(List<WatchStatus> watches) {
+        Map<Labels, Long> versions = new HashMap<>();
+        Map<Labels, Long> behind = new HashMap<>();
+        Map<Labels, Long> held = new HashMap<>();
+        Map<Labels, Long> conflicts = new HashMap<>();
+        for (WatchStatus watch : watches) {
+            Labels labels =
+                    Labels.of("artifact", watch.artifact().toString(), "tag", watch.tag(), "folder", watch.path());
+            versions.put(labels, watch.version());
+            behind.put(labels, watch.behind() == null ? 0L : 1L);
+            held.put(labels, watch.state() == WatchStatus.State.HELD ? 1L : 0L);
+            conflicts.put(labels, (long) watch.conflicts().size());
+        }
+        return List.of(
+                gauge("watch_version", "The version that a synced or watched folder has", versions),
+                gauge("watch_behind", "1 if the folder lacks its tag's version", behind),
+                gauge("watch_held", "1 if the folder has stopped, and needs its user", held),
+                gauge("watch_conflicts", "Conflict copies in the folder, up to " + PathList.MAX_NOTED, conflicts));
     }
 
     private static MetricSnapshot ofAbandoned(List<AbandonedFolder> folders) {

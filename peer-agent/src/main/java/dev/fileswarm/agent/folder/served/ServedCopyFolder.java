@@ -10,12 +10,9 @@ import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.tree.BlockHashFile;
-import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.content.ContentId;
-import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -69,6 +66,11 @@ public record ServedCopyFolder(Path path) {
     /** Durably records a copy whose version is about to be published. Earlier releases take such a folder for a leftover. */
     public void savePending(ServedCopy copy) throws IOException {
         DurableFiles.write(pendingFile(), StoredJson.text(copy));
+    }
+
+    /** Makes the folder of a refused push a leftover again, which the next start deletes. */
+    public void deletePending() throws IOException {
+        Files.deleteIfExists(pendingFile());
     }
 
     /** Takes the copy out of service until {@code PushRecovery} has seen it. */
@@ -149,16 +151,6 @@ public record ServedCopyFolder(Path path) {
 
     EdgeChunks edges(ContentId body) {
         return new EdgeChunks(path.resolve("edges"), body.layout());
-    }
-
-    /** See {@link StandIns}. */
-    Path standIns() {
-        return path.resolve("stand-ins");
-    }
-
-    static String standInName(TreeEntry.File file) {
-        return Digest.of(Digest.newSha256().digest(file.path().getBytes(StandardCharsets.UTF_8)))
-                .toString();
     }
 
     public Path snapshot() {
@@ -257,7 +249,8 @@ public record ServedCopyFolder(Path path) {
         for (Path optional : List.of(metadata().cuts(), snapshotIdentities())) {
             if (Files.exists(optional)) SteadyFile.sync(optional);
         }
-        if (Files.exists(standIns())) DurableFiles.syncFolder(standIns());
+        if (Files.exists(metadata().standIns()))
+            DurableFiles.syncFolder(metadata().standIns());
         DurableFiles.syncFolder(path);
     }
 

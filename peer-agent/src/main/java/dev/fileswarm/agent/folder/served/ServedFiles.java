@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.tree.LocalBytes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.swarm.library.FileCheck;
@@ -29,17 +30,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a {@link ServedCopy}, seen through its open metadata. Thread-safe. */
 public final class ServedFiles implements Closeable {
     private final Path root;
-    private final Map<String, Path> standIns = new HashMap<>();
+    private final TreeMetadata metadata;
+    private final Set<Path> standIns = new HashSet<>();
     private final boolean followsLinks;
     private final Manifest manifest;
     private final TreeIndex index;
@@ -68,9 +71,10 @@ public final class ServedFiles implements Closeable {
         this.blockHashes = blockHashes;
         this.identities = identities;
         this.mapped = mapped;
-        String[] names = folder.standIns().toFile().list();
-        if (copy.origin() == ServedCopy.Origin.PUSHED && names != null) {
-            for (String name : names) standIns.put(name, folder.standIns().resolve(name));
+        this.metadata = folder.metadata();
+        String[] names = metadata.standIns().toFile().list();
+        if (copy.origin() != ServedCopy.Origin.SNAPSHOT && names != null) {
+            for (String name : names) standIns.add(metadata.standIns().resolve(name));
         }
     }
 
@@ -245,8 +249,8 @@ public final class ServedFiles implements Closeable {
     }
 
     private Path locate(TreeEntry.File file) throws IOException {
-        Path standIn = standIns.isEmpty() ? null : standIns.get(ServedCopyFolder.standInName(file));
-        if (standIn != null) return standIn;
+        if (!standIns.isEmpty() && standIns.contains(metadata.standIn(file.path())))
+            return metadata.standIn(file.path());
         Path path = BodyRange.locate(index, root, file);
         return followsLinks ? path.toRealPath() : path;
     }

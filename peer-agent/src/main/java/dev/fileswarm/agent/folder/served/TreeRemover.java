@@ -5,7 +5,7 @@ import dev.fileswarm.agent.peer.transfer.ActiveUpload;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.artifact.PruneReport;
-import dev.fileswarm.agent.service.download.TreeRequest;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.PruneListener;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
@@ -96,7 +96,7 @@ public final class TreeRemover {
     /** Removes the versions that syncs have made, on whichever machine, except the newest. Does nothing unless this machine owns them. */
     public synchronized void pruneSynced(Reference artifact, int keep) throws AgentException, IOException {
         if (!removals.isOwn(artifact)) return;
-        Predicate<SignedVersion> isOfSync = version -> version.attributes().containsKey(TreeRequest.SYNC_ATTRIBUTE);
+        Predicate<SignedVersion> isOfSync = version -> SyncMark.in(version.attributes()) == SyncMark.AUTOMATIC;
         for (OldVersion version : removals.oldVersionsAmong(artifact, keep, isOfSync, uploads.get())
                 .reversed()) {
             if (version.neededFor() == null) remove(version.reference(), /* untag= */ false);

@@ -100,6 +100,7 @@ public final class TreeSeeder {
         add(arrival, patch, into -> {
             Files.copy(staged.metadata().blockHashes(), into.metadata().blockHashes());
             Files.copy(staged.metadata().identities(), into.metadata().identities());
+            staged.moveDeferredInto(into.metadata());
             into.edges(manifest.content()).store(edges, staged::read);
             return manifest;
         });

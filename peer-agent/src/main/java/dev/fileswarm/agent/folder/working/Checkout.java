@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.folder.working;
 
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.DesktopFiles;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeChanges;
@@ -10,13 +11,17 @@ import dev.fileswarm.agent.content.tree.scan.ExtraEntries;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
+import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.content.tree.staging.UpdateRules;
 import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.names.PathNames;
+import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 
 /** A working copy whose base is open for one push, update or status. Not thread-safe. */
@@ -24,6 +29,7 @@ public final class Checkout implements Closeable {
     private final WorkingCopy copy;
     private final FolderHistory history;
     private final BitSet ownFiles;
+    private final Deferral deferral;
     private final BaseFiles base;
     private boolean isUpdating;
 
@@ -33,12 +39,31 @@ public final class Checkout implements Closeable {
         synchronized (copy) {
             this.history = copy.history();
             this.ownFiles = BaseChange.readOwn(copy.baseFiles());
+            this.deferral = copy.baseFiles().readDeferral();
             this.base = copy.openBase();
         }
     }
 
     public BaseFiles base() {
         return base;
+    }
+
+    /** The paths at which the folder lacks the version of its last part. */
+    public Deferral deferral() {
+        return deferral;
+    }
+
+    /** The deferred files, if programs are still writing all of them. Empty if the next update has something to do. */
+    public List<String> deferredFilesInUse() {
+        FilesInUse inUse = new FilesInUse(FileUsage.current(), base);
+        List<String> files = deferral.paths().stream()
+                .filter(path -> !(base.index().find(path).orElse(null) instanceof TreeEntry.Folder))
+                .toList();
+        return files.stream()
+                        .allMatch(
+                                path -> inUse.contains(path, PathNames.current().locate(path(), path)))
+                ? files
+                : List.of();
     }
 
     /** See {@link BaseChange#own}. */

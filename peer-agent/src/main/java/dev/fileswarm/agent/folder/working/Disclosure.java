@@ -17,6 +17,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -131,6 +132,21 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                                         + ", whose files every machine can read in " + folder.artifact() + remedy);
                         }));
         return concerns;
+    }
+
+    /** Returns the concern if the artifact was downloaded into its own folder, and the push would publish that second copy. */
+    Optional<String> ofNestedCopy() {
+        return privateFolders.copies().recordsOf(folder.artifact()).stream()
+                .filter(copy -> copy.parts().getLast().path().isEmpty())
+                .map(copy -> Path.of(copy.path()))
+                .filter(path -> path.startsWith(folder.path()) && !path.equals(folder.path()))
+                .map(path -> PathNames.current().treePath(folder.path(), path))
+                .filter(path -> folder.changes()
+                        .anyMatch(pair ->
+                                ScannedFolder.isNew(pair) && pair.any().path().equals(path)))
+                .findFirst()
+                .map(path -> TreePaths.quote(path) + " is a second copy of " + folder.artifact()
+                        + ", which a download has put inside the first; move it out of the folder, or delete it");
     }
 
     /** Returns a warning if the files of a push that names its readers are part of a public artifact too. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.Reference;

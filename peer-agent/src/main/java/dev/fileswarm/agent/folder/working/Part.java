@@ -9,7 +9,7 @@ public record Part(KnownVersion version, String path, List<String> include, List
         return new Part(version, "", List.of(), List.of());
     }
 
-    boolean coversAll() {
+    public boolean coversAll() {
         return path.isEmpty() && hasNoPatterns();
     }
 

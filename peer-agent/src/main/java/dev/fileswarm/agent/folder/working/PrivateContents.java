@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,12 +36,22 @@ final class PrivateContents {
 
     private PrivateContents() {}
 
-    /** Returns the concern about the first such folder, subscription or stream. */
-    static Optional<String> find(PrivateFolders sources, ScannedFolder push) throws IOException {
-        List<WorkingCopy> copies = sources.recorded();
-        Collection<PrivateFolders.Holder> served = sources.unrecorded();
-        List<PrivateStreams.Streamed> streams =
-                sources.copies().privateStreams().list();
+    /**
+     * Returns the concern about the first such folder, subscription or stream.
+     *
+     * @param isPrivate whether the push is to a private artifact, whose own files are no concern
+     */
+    static Optional<String> find(PrivateFolders sources, ScannedFolder push, boolean isPrivate) throws IOException {
+        Predicate<ArtifactId> isOther = artifact -> !isPrivate || !artifact.equals(push.artifact());
+        List<WorkingCopy> copies = sources.recorded().stream()
+                .filter(copy -> isOther.test(copy.state().artifact()))
+                .toList();
+        Collection<PrivateFolders.Holder> served = sources.unrecorded().stream()
+                .filter(copy -> isOther.test(copy.artifact()))
+                .toList();
+        List<PrivateStreams.Streamed> streams = sources.copies().privateStreams().list().stream()
+                .filter(stream -> isOther.test(stream.artifact()))
+                .toList();
         if (copies.isEmpty() && served.isEmpty() && streams.isEmpty()) return Optional.empty();
         PrivateContents contents = new PrivateContents();
         push.changes().forEach(contents::add);
@@ -55,7 +66,7 @@ final class PrivateContents {
                 .flatMap(findings -> findings)
                 .flatMap(Optional::stream)
                 .findFirst()
-                .map(finding -> "every machine can read " + push.artifact()
+                .map(finding -> (isPrivate ? "other members can read " : "every machine can read ") + push.artifact()
                         + ", and these files equal those of the private " + finding);
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -7,6 +8,7 @@ import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.artifact.PushWarning.Kind;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
@@ -42,8 +44,11 @@ public final class PushReview {
             Optional<String> ofPrivateFiles = isPrivate ? Optional.empty() : disclosure.ofPrivateFiles(current == null);
             disclosure.ofSubscriptions(isPrivate).stream().map(Kind.CONCERN::of).forEach(warnings::add);
             addConcern(ofPrivateFiles);
-            if (!isPrivate && warnings.isEmpty())
-                addConcern(PrivateContents.find(disclosure.privateFolders(), folder()));
+            // A sync publishes whatever is dropped into its folder, and its members may not be those of the other
+            // artifact.
+            if ((!isPrivate || SyncMark.in(request.attributes()) != SyncMark.NONE) && warnings.isEmpty())
+                addConcern(PrivateContents.find(disclosure.privateFolders(), folder(), isPrivate));
+            addConcern(disclosure.ofNestedCopy());
             if (isPrivate
                     && (current == null
                             || !request.readers().isEmpty()

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.EntryPair;

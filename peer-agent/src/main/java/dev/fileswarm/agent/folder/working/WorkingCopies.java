@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.InvalidIndexException;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ScanException;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -104,6 +106,27 @@ public final class WorkingCopies {
     /** The same for one path, to which a folder may have been moved. */
     public List<FolderStatus> listAt(Path path) throws IOException {
         return at(path).stream().map(WorkingCopy::status).toList();
+    }
+
+    /** The conflict copies that updates have made in a folder, and that the user has not removed yet. */
+    public List<String> conflictsAt(Path path, ArtifactId artifact) {
+        return recordedAt(path, artifact).map(WorkingCopy::conflicts).orElse(List.of());
+    }
+
+    /** The same for all folders that have any, by path. */
+    public Map<String, List<String>> conflicts() {
+        Map<String, List<String>> byFolder = new TreeMap<>();
+        for (WorkingCopy copy : current()) {
+            List<String> found = copy.conflicts();
+            if (!found.isEmpty()) byFolder.put(copy.path().toString(), found);
+        }
+        return byFolder;
+    }
+
+    /** Remembers conflict copies, if the folder has a record. */
+    public void addConflicts(Path path, ArtifactId artifact, PathList copies) throws IOException {
+        Optional<WorkingCopy> copy = recordedAt(path, artifact);
+        if (copy.isPresent() && copies.count() > 0) copy.get().addConflicts(copies.paths());
     }
 
     /** Finds out whether the artifact's folder was moved to this path. */

@@ -6,7 +6,9 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.Placement;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.LeftOut;
@@ -18,6 +20,7 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -54,6 +57,7 @@ final class WorkingCopy {
      * @param sequence orders the records of a home by their last use; about the time in milliseconds since 1970
      * @param leftOut by the last push
      * @param updates the latest ones, newest first
+     * @param conflicts the copies that updates have set aside, and that existed at the last one
      */
     record State(
             int format,
@@ -64,24 +68,33 @@ final class WorkingCopy {
             @Nullable Begun begun,
             long sequence,
             LeftOut leftOut,
-            List<PastUpdate> updates) {
+            List<PastUpdate> updates,
+            List<String> conflicts) {
         State {
             Objects.requireNonNull(place);
             Objects.requireNonNull(history);
             leftOut = Objects.requireNonNullElse(leftOut, LeftOut.NONE); // release 0.7.0 has neither
             updates = Objects.requireNonNullElse(updates, List.of());
+            conflicts = Objects.requireNonNullElse(conflicts, List.of()); // new in release 0.9.0
         }
 
         State with(FolderHistory newHistory, String newBase, @Nullable Begun newBegun) {
-            return new State(format, place, artifact, newHistory, newBase, newBegun, sequence, leftOut, updates);
+            return new State(
+                    format, place, artifact, newHistory, newBase, newBegun, sequence, leftOut, updates, conflicts);
         }
 
         State at(Place newPlace, long newSequence) {
-            return new State(format, newPlace, artifact, history, base, begun, newSequence, leftOut, updates);
+            return new State(
+                    format, newPlace, artifact, history, base, begun, newSequence, leftOut, updates, conflicts);
         }
 
         State remembering(LeftOut newLeftOut, List<PastUpdate> newUpdates) {
-            return new State(format, place, artifact, history, base, begun, sequence, newLeftOut, newUpdates);
+            return new State(
+                    format, place, artifact, history, base, begun, sequence, newLeftOut, newUpdates, conflicts);
+        }
+
+        State withConflicts(List<String> paths) {
+            return new State(format, place, artifact, history, base, begun, sequence, leftOut, updates, paths);
         }
     }
 
@@ -109,7 +122,7 @@ final class WorkingCopy {
         Path folder = Files.createTempDirectory(Files.createDirectories(parent), "");
         DurableFiles.syncFolder(parent);
         return new WorkingCopy(
-                folder, new State(FORMAT, place, artifact, history, "", null, 0, LeftOut.NONE, List.of()));
+                folder, new State(FORMAT, place, artifact, history, "", null, 0, LeftOut.NONE, List.of(), List.of()));
     }
 
     static boolean isLeftover(Path folder) {
@@ -178,9 +191,7 @@ final class WorkingCopy {
             throws IOException, InterruptedException {
         State current = state.at(Place.of(path()), sequence);
         FolderHistory next = history().after(event);
-        State based = next.parts().size() == 1
-                ? current.with(next, link(files), null)
-                : merge(current, next, files, BaseMerge::afterDownload);
+        State based = withBase(current, next, files);
         BaseChange change = changeTo(based, event);
         change.writeOwn(metadata(based.base()));
         List<PastUpdate> updates = new ArrayList<>(state.updates());
@@ -192,6 +203,22 @@ final class WorkingCopy {
         commit(based.remembering(
                 event instanceof FolderEvent.Pushed ? LeftOut.read(files).after(state.leftOut()) : state.leftOut(),
                 updates.stream().limit(PastUpdate.MAX_KEPT).toList()));
+    }
+
+    /** Of the former parts, a deferral keeps the oldest, whose lineage all paths include. */
+    private State withBase(State current, FolderHistory next, TreeMetadata files)
+            throws IOException, InterruptedException {
+        Deferral deferral = files.readDeferral();
+        if (!deferral.isEmpty() && !state.base().isEmpty())
+            return merge(
+                    current,
+                    next.withParts(
+                            List.of(history().parts().getFirst(), next.parts().getLast())),
+                    files,
+                    (base, version, into) -> BaseMerge.afterDeferral(base, version, deferral, into));
+        return next.parts().size() == 1
+                ? current.with(next, link(files), null)
+                : merge(current, next, files, BaseMerge::afterDownload);
     }
 
     private BaseChange changeTo(State next, FolderEvent event) {
@@ -217,6 +244,25 @@ final class WorkingCopy {
         State next =
                 state.at(Place.of(path()), state.sequence()).with(history().after(event), state.base(), state.begun());
         if (!next.equals(state)) commit(next);
+    }
+
+    /** The conflict copies that are still in the folder. */
+    List<String> conflicts() {
+        return state.conflicts().stream()
+                .filter(copy -> Files.exists(locate(copy), LinkOption.NOFOLLOW_LINKS))
+                .toList();
+    }
+
+    /** The copies of a single file lie beside it. */
+    private Path locate(String copy) {
+        return PathNames.current().locate(Files.isRegularFile(path()) ? path().resolveSibling("") : path(), copy);
+    }
+
+    synchronized void addConflicts(List<String> copies) throws IOException {
+        commit(state.withConflicts(Stream.concat(copies.stream(), conflicts().stream())
+                .distinct()
+                .limit(PathList.MAX_PATHS)
+                .toList()));
     }
 
     synchronized void moveTo(Place place, long sequence) throws IOException {

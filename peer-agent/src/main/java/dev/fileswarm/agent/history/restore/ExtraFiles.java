@@ -287,7 +287,7 @@ final class ExtraFiles {
     }
 
     /** Spares a file that has changed since it was examined, or that a program may be writing. Removing one name of a file changes the ctime of its others. */
-    private static boolean deleteIfIdle(DiskEntry found, FileUsage usage) throws IOException {
+    static boolean deleteIfIdle(DiskEntry found, FileUsage usage) throws IOException {
         Path path = found.path();
         FileStatus now = FileStatus.ifExists(path);
         if (now == null) return true;

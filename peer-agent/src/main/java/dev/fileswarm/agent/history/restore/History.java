@@ -22,6 +22,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.history.ConflictSide;
 import dev.fileswarm.agent.service.history.DeletedFile;
 import dev.fileswarm.agent.service.history.HeldVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
@@ -230,6 +231,12 @@ public final class History implements HistoryService {
                         listener);
             }
         }
+    }
+
+    @Override
+    public void settleConflict(FolderStatus folder, String copy, ConflictSide kept)
+            throws AgentException, IOException, InterruptedException {
+        new ConflictSettler(restorer.recorder()).settle(folder, copy, kept);
     }
 
     @Override

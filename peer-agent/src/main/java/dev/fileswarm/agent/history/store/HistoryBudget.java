@@ -25,6 +25,8 @@ final class HistoryBudget {
     private final HistoryClock clock;
     private final Supplier<List<Pin>> pins;
 
+    private Supplier<Set<Reference>> ancestors = Set::of;
+
     /** Null until it is needed. */
     private @Nullable HistoryUsage usage;
 
@@ -42,6 +44,10 @@ final class HistoryBudget {
         this.time = time;
         this.clock = clock;
         this.pins = pins;
+    }
+
+    void keepListing(Supplier<Set<Reference>> versions) {
+        ancestors = versions;
     }
 
     HistoryUsage usage() throws IOException {
@@ -104,7 +110,7 @@ final class HistoryBudget {
     }
 
     private void thin(long limitBytes) throws IOException {
-        Set<Reference> pinnedVersions = new HashSet<>();
+        Set<Reference> pinnedVersions = new HashSet<>(ancestors.get());
         Set<String> pinnedContents = new HashSet<>();
         for (Pin pin : Set.copyOf(pins.get())) {
             pinnedVersions.add(pin.version().reference());

@@ -14,6 +14,7 @@ import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.history.HistoryUsage;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -83,6 +85,11 @@ public final class HistoryStore {
 
     public boolean isOn() {
         return budgetBytes > 0;
+    }
+
+    /** Names versions whose indexes stay, whatever their age. Their files do not. The supplier must not block. */
+    public synchronized void keepListing(Supplier<Set<Reference>> versions) {
+        budget.keepListing(versions);
     }
 
     long budgetBytes() {

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.service.artifact;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.event.NotPrinted;
@@ -21,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param commands those within the advice
  * @param polling why the folder is scanned at intervals; null while the operating system reports its changes
  * @param sync this machine's role if the folder is synced; null for a watch
- * @param behind the tag's version if a synced folder lacks it; otherwise null
- * @param conflicts the first conflict copies in a synced folder
+ * @param behind the tag's version if the folder lacks it; otherwise null
+ * @param conflicts the first conflict copies in the folder
+ * @param recent the latest changes of a synced folder, newest first
  */
 @NullMarked
 public record WatchStatus(
@@ -37,14 +40,16 @@ public record WatchStatus(
         @Nullable String polling,
         @Nullable SyncRole sync,
         @Nullable Long behind,
-        List<String> conflicts) {
+        List<String> conflicts,
+        List<SyncChange> recent) {
     public static final int DEFAULT_KEEP = 5;
 
     /** The versions of a synced folder that the tracker keeps. */
     public static final int SYNC_KEEP = 100;
 
     public WatchStatus {
-        conflicts = Objects.requireNonNullElse(conflicts, List.of()); // agents before 0.9.0 send none
+        conflicts = Objects.requireNonNullElse(conflicts, List.of()); // agents before 0.9.0 send neither
+        recent = Objects.requireNonNullElse(recent, List.of());
     }
 
     /** How the folder compares with its tag. */
@@ -64,12 +69,30 @@ public record WatchStatus(
         }
     }
 
+    /** The state in a user's words, such as {@code up to date} or {@code receiving v7}. The problem says why a folder waits or has stopped. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public String activity() {
+        if (isOvertaken()) return "behind";
+        return switch (state) {
+            case CURRENT -> "up to date";
+            case PENDING -> behind == null ? "checking" : "receiving v" + behind;
+            case WAITING -> "waiting";
+            case HELD -> "stopped";
+        };
+    }
+
+    /** Whether a plain watch holds because another machine has pushed a version. That is no fault. */
+    @JsonIgnore
+    public boolean isOvertaken() {
+        return sync == null && state == State.HELD && behind != null && behind > version;
+    }
+
     /** Such as {@code watching /home/anna/docs for anna/docs: current at v7}. */
     public String summary() {
         Reference target = artifact.latest().withSelector(new Reference.Tag(tag));
         if (sync == null) return "watching " + path + " for " + target + ": " + state + " at v" + version;
         return (sync == SyncRole.READER ? "receiving " + target + " in " + path : "syncing " + path + " with " + target)
-                + ": " + (behind == null ? state + " at v" + version : "at v" + version + ", and getting v" + behind);
+                + ": " + activity() + " (v" + version + ")";
     }
 
     /** Such as {@code the watch of /home/anna/docs}. */
@@ -80,7 +103,9 @@ public record WatchStatus(
     /** The problem as a sentence, with its advice. */
     public Optional<Advice> warning() {
         if (problem == null) return Optional.empty();
-        return Optional.of(Advice.of(subject() + " is " + state + ": " + problem + (advice.isEmpty() ? "" : "; "))
+        String condition =
+                isOvertaken() ? " is behind" : sync != null && state == State.HELD ? " has stopped" : " is " + state;
+        return Optional.of(Advice.of(subject() + condition + ": " + problem + (advice.isEmpty() ? "" : "; "))
                 .and(new Advice(Advice.Kind.GENERAL, advice, commands)));
     }
 }

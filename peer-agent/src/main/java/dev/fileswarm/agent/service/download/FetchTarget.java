@@ -49,6 +49,18 @@ public record FetchTarget(
         return new FetchTarget(folder, name, force, mask, conflictLabel, delete, automatic);
     }
 
+    /** The same choices for another absolute path. */
+    public FetchTarget at(Path path) {
+        return new FetchTarget(
+                String.valueOf(path.getParent()),
+                String.valueOf(path.getFileName()),
+                force,
+                umask,
+                conflictLabel,
+                delete,
+                automatic);
+    }
+
     public FetchTarget forced() {
         return new FetchTarget(folder, name, true, umask, null, delete, automatic);
     }

@@ -53,7 +53,7 @@ public record TreeRequest(
     /** The attribute that lists the versions whose changes a version includes. */
     public static final String BASE_ATTRIBUTE = "base";
 
-    /** The attribute that marks a version which a sync has made by itself, and which the owner may therefore prune. */
+    /** The attribute that marks the versions of a synced folder. See {@code SyncMark}. */
     public static final String SYNC_ATTRIBUTE = "sync";
 
     /** The attributes that only guide updates, and so do not tell versions apart. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
 public record Quota(String name, long used, long limit) {
     public static final String HOLDINGS = "holdings-per-peer";
     public static final String OFFERS = "offers-per-peer";
+    public static final String VERSIONS = "versions-per-peer";
     public static final String ARTIFACTS = "artifacts-per-peer";
 
     private static final int NEAR_PERCENT = 80;
@@ -17,7 +18,12 @@ public record Quota(String name, long used, long limit) {
     }
 
     public boolean isNear() {
-        return used * 100 >= limit * NEAR_PERCENT;
+        return used >= nearLimit();
+    }
+
+    /** The use from which on a user is warned. */
+    public long nearLimit() {
+        return Math.ceilDiv(limit * NEAR_PERCENT, 100);
     }
 
     public Quota withUsed(long count) {

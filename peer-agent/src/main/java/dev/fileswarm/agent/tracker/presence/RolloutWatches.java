@@ -25,7 +25,7 @@ public final class RolloutWatches {
     static final Duration LINGER = Duration.ofMinutes(10);
 
     /** Keeps the request line short. Watches of further artifacts get no events. */
-    static final int MAX_ARTIFACTS = 8;
+    static final int MAX_ARTIFACTS = 32;
 
     private final LongSupplier nanos;
     private final Runnable onArtifactsChanged;

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.app.daemon;
 
 import dev.fileswarm.agent.folder.served.SharedTrees;
+import dev.fileswarm.agent.push.TreePublisher;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.watch.Watches;
 import java.time.Instant;
@@ -33,5 +34,9 @@ public record AgentInternals(Agent agent) {
 
     public SharedTrees sharedTrees() {
         return ((Trees) agent.trees()).shared();
+    }
+
+    public TreePublisher publisher() {
+        return ((Trees) agent.trees()).publisher();
     }
 }

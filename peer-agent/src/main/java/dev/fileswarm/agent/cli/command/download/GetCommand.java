@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command.download;
 
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
-import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.NamePattern;
 import dev.fileswarm.agent.base.text.Printable;
@@ -20,13 +19,11 @@ import dev.fileswarm.agent.cli.process.Farewell;
 import dev.fileswarm.agent.cli.process.Program;
 import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.store.Umask;
-import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeReport;
-import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -185,8 +182,12 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         requireCompatibleOptions();
         limits.requireSense();
         Destination destination = Destination.of(surroundings(), into, outputPath);
-        GetQueue.Transfer transfer = new ConflictChoice(
-                invocation(), prepared(destination), options.keepBoth, /* mayAsk= */ !dryRun && !background);
+        boolean mayAsk = !dryRun && !background;
+        GetQueue.Transfer toTarget = new ConflictChoice(invocation(), prepared(destination), options.keepBoth, mayAsk);
+        boolean namesNoTarget =
+                into == null && outputPath == null && operands.size() == 1 && !options.history && !dryRun;
+        GetQueue.Transfer transfer =
+                namesNoTarget ? new WorkingCopyChoice(invocation(), toTarget, operands.getFirst(), mayAsk) : toTarget;
         if (operands.size() > 1) requireFitForSeveral(destination);
         limits.requireNoAgent(agent());
         try {
@@ -305,21 +306,6 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                 .and("\"");
     }
 
-    /** A person who names no destination may mean to update the folder that they have. */
-    private void noteWorkingCopy(FetchRequest request) throws IOException {
-        if (!output().isForPerson() || into != null || outputPath != null || operands.size() > 1) return;
-        if (!(request instanceof FetchRequest.Tree wanted) || options.history || Files.exists(request.target())) return;
-        TreeRequest tree = wanted.tree();
-        WorkingCopies.read(home().file(HomeFile.STORE)).list().stream()
-                .filter(copy -> copy.artifact().equals(tree.artifact())
-                        && copy.parts().stream().allMatch(part -> part.path().equals(tree.path())))
-                .findFirst()
-                .ifPresent(copy -> output().note(Advice.of("you also have " + tree.artifact() + " in "
-                                + Printable.escaped(copy.path()) + "; to update that copy instead: ")
-                        .command("get " + ShellWord.of(operands.getFirst()) + " -o "
-                                + ShellWord.printable(copy.path()))));
-    }
-
     private void notePaused(String name) {
         output().warn(Advice.of("the download of " + name + " is paused; to continue it, run: ")
                 .command("resume " + ShellWord.of(name)));
@@ -335,7 +321,6 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
             if (program.isInAgent()) program.checkpoint(StoredJson.text(request));
             // After an agent's exit, the download that the next call joins is this command's own.
             boolean isResumed = !started.add(request.target()) || begun != null;
-            if (!isResumed) noteWorkingCopy(request);
             AtomicBoolean wasPaused = new AtomicBoolean();
             AgentEvent joining = AgentEvent.Note.ofJoining(request.fileName());
             return transfer.run(agent, prepare(destination, request.withReuse(reuse)), event -> {

@@ -26,7 +26,6 @@ public final class Overview {
         for (HelpTopic topic : HelpTopic.values()) topics.put(topic.word(), topic.summary());
         page.heading("Topics");
         page.list(topics);
-        page.blank();
         page.paragraph("More: fileswarm help TOPIC, fileswarm help COMMAND, fileswarm help --all");
         return page.toString();
     }
@@ -68,6 +67,7 @@ public final class Overview {
         page.blank();
         SequencedMap<String, String> first = new LinkedHashMap<>();
         first.put("fileswarm join 'LINK'", "Join with the tracker's link");
+        first.put("fileswarm sync DIR --with ben,carl", "Work in one folder together");
         first.put("fileswarm push DIR NAME [--watch]", "Publish a folder [at every change]");
         first.put("fileswarm subscribe OWNER/NAME --into DIR", "Keep a copy of it up to date");
         first.put("fileswarm offer FILE [--readers ben]", "Share a file [only with ben]");

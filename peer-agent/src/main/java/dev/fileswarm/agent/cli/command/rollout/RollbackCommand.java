@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
@@ -64,11 +65,15 @@ public final class RollbackCommand extends Command {
         Goal goal = waiting.goal().needingSource();
         RolloutRequest request = new RolloutRequest(reference, tag, strategy.strategy(/* soakSeconds= */ 0));
         AgentService agent = agent().start();
-        TagMoves.provideSource(invocation(), agent, agent.trees().rollbackTarget(request, further));
+        Reference target = agent.trees().rollbackTarget(request, further);
+        boolean isSynced =
+                SyncMark.in(agent.trees().resolve(reference).version().attributes()) != SyncMark.NONE;
+        TagMoves.provideSource(invocation(), agent, target, /* isRequired= */ isSynced);
         TagChange change = agent.trees().rollBack(request, further);
         Map<String, @Nullable Object> fields = TagMoves.announce(invocation(), "rolling back to", change, tag, goal);
         for (FolderStatus folder : agent.trees().folders()) {
             if (output().isForPerson()
+                    && !isSynced
                     && folder.tag().equals(tag.name())
                     && folder.artifact().equals(change.version().artifact()))
                 output().note(Advice.of(

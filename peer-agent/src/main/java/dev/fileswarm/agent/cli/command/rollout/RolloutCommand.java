@@ -100,7 +100,7 @@ public final class RolloutCommand extends CommandGroup {
             RolloutRequest request = new RolloutRequest(version, tag, options.strategy());
             AgentService agent = agent().start();
             agent.trees().checkRollout(request);
-            TagMoves.provideSource(invocation(), agent, request.reference());
+            TagMoves.provideSource(invocation(), agent, request.reference(), /* isRequired= */ false);
             TagChange change = agent.trees().startRollout(request, allowEmpty);
             RolloutId id = RolloutId.of(change.version(), tag, change.counter());
             Map<String, @Nullable Object> fields =

@@ -42,8 +42,13 @@ public final class TagMoves {
         return Effect.shownBy("the tag has moved", "versions", typed.replaceFirst(":.*", ""));
     }
 
-    /** Makes sure that a version has a source before a tag moves to it, or asks a person. Returns whether this machine has become that source. */
-    public static boolean provideSource(Invocation invocation, AgentService agent, Reference reference)
+    /**
+     * Makes sure that a version has a source before a tag moves to it, or asks a person. Returns whether this machine has become that source.
+     *
+     * @param isRequired whether to fail instead of asking, since the syncs of that tag would wait for the version for ever
+     */
+    public static boolean provideSource(
+            Invocation invocation, AgentService agent, Reference reference, boolean isRequired)
             throws AgentException, IOException, InterruptedException {
         Revival revival = agent.history().revive(reference, event -> {
             if (!invocation.output().isJson()) new AgentReporter(invocation.output()).on(event);
@@ -61,9 +66,9 @@ public final class TagMoves {
                     .note(version.reference() + " has no source, and this machine cannot rebuild it; "
                             + version.pushedBy() + " has pushed it, and may have it in history");
             Confirmation confirmation = new Confirmation(invocation);
-            if (confirmation.isInteractive() && !confirmation.ask("Move the tag anyway?"))
+            if (isRequired || (confirmation.isInteractive() && !confirmation.ask("Move the tag anyway?")))
                 throw new CommandFailure(
-                        ErrorCode.NOT_CONFIRMED,
+                        isRequired ? ErrorCode.NO_SOURCE : ErrorCode.NOT_CONFIRMED,
                         "the tag has not moved",
                         "run this command on a machine that has had the version, or choose another");
         }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
+import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.output.AgentReporter;
@@ -13,13 +14,13 @@ import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.SyncInvitation;
 import dev.fileswarm.agent.service.artifact.SyncPreview;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
 import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -107,8 +107,6 @@ public final class SyncCommand extends Command {
         limits.requireNoAgent(agent());
         AgentService agent = agent().start(limits);
         AgentReporter reporter = new AgentReporter(output());
-        for (String writer : request.writers())
-            member().read(tracker -> tracker.peer(new PeerName(writer))); // before anything is published
         SyncPreview preview = agent.trees().previewSync(request, reporter);
         output().progress("");
         if (dryRun) {
@@ -121,7 +119,7 @@ public final class SyncCommand extends Command {
         output().progress("");
         announce(agent, request, status);
         if (waits) status = awaitCurrent(agent, status);
-        output().result(RecordFields.of(status));
+        output().result(WatchReport.fieldsOf(status));
         return ExitStatus.OK;
     }
 
@@ -156,20 +154,8 @@ public final class SyncCommand extends Command {
     private void announce(AgentService agent, SyncRequest request, WatchStatus status)
             throws AgentException, IOException {
         Reference tag = status.artifact().at(new Reference.Tag(status.tag()));
-        String joining = "sync " + ShellWord.of(status.artifact().name()) + " " + ShellWord.of(tag);
-        if (agent.readers().find(status.artifact().latest()).isEmpty())
-            output().warn(status.artifact() + " is public, so every machine can read it");
-        for (String member : Stream.concat(request.writers().stream(), request.readers().stream())
-                .distinct()
-                .toList()) {
-            if (!member.startsWith("@"))
-                invite(
-                        agent,
-                        member,
-                        Advice.of("I share " + tag + " with you. To sync it: ")
-                                .commandForOthers(joining)
-                                .text());
-        }
+        SyncInvitation invitation = SyncInvitation.to(status);
+        invitation.announce(agent, request).forEach(output()::warn);
         if (BackgroundAgent.service(invocation()).isEmpty())
             output().note(Advice.of("the sync pauses at the next reboot, unless a service runs the agent: ")
                     .command("service install"));
@@ -178,15 +164,7 @@ public final class SyncCommand extends Command {
                 : "syncing " + status.path() + " with " + tag;
         output().done(Advice.of(what + "; to end that: ").command("withdraw " + ShellWord.of(status.path())));
         if (!request.writers().isEmpty() || !request.readers().isEmpty())
-            output().done(Advice.of("on the other machines: ").commandForOthers(joining));
-    }
-
-    private void invite(AgentService agent, String member, String text) throws IOException {
-        try {
-            agent.people().message(member, text);
-        } catch (AgentException e) {
-            output().warn(member + " has been added, but gets no message: " + e.getMessage());
-        }
+            output().done(Advice.of("on the other machines: ").commandForOthers(invitation.arguments()));
     }
 
     private WatchStatus awaitCurrent(AgentService agent, WatchStatus started)
@@ -196,7 +174,7 @@ public final class SyncCommand extends Command {
             if (status.state() == WatchStatus.State.HELD)
                 throw new CommandFailure(
                         ErrorCode.NOT_CURRENT,
-                        status.subject() + " is held: " + status.problem(),
+                        status.subject() + " has stopped: " + status.problem(),
                         new Advice(Advice.Kind.GENERAL, status.advice(), status.commands()));
             output().progress(Objects.requireNonNullElse(status.problem(), status.summary()));
             Thread.sleep(POLL_INTERVAL);

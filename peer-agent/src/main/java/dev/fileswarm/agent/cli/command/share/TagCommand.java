@@ -66,7 +66,7 @@ public final class TagCommand extends Command {
         AtomicBoolean isServedHere = new AtomicBoolean();
         TagChange change = agent().call(agent -> {
             agent.trees().checkRollout(request);
-            if (TagMoves.provideSource(invocation(), agent, source)) isServedHere.set(true);
+            if (TagMoves.provideSource(invocation(), agent, source, /* isRequired= */ false)) isServedHere.set(true);
             return strategy.equals(Strategy.NONE)
                     ? agent.trees().tag(source, moved, allowEmpty)
                     : agent.trees().startRollout(request, allowEmpty);

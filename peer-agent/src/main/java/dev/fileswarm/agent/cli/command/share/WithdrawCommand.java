@@ -37,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Parameters;
         description = "Stop sharing files or artifacts, or revoke links",
         footer = {
             "",
-            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, but a snapshot is deleted, and a watch ends. An unfinished download is cancelled, and its data is kept.",
+            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, but a snapshot is deleted, and a watch or a sync ends. An unfinished download is cancelled, and its data is kept.",
             "",
             "Examples:",
             "  fileswarm withdraw big.iso",
@@ -134,6 +135,9 @@ public final class WithdrawCommand extends Command {
         List<String> others =
                 files.stream().filter(word -> !ofUnfinished.contains(word)).toList();
         List<String> watched = new ArrayList<>(Watches.storedPaths(home().file(HomeFile.STORE)));
+        EndingSyncs syncs = EndingSyncs.namedBy(
+                invocation(),
+                others.stream().flatMap(word -> Stream.of(word, meant(word))).toList());
         List<Share> withdrawn = new ArrayList<>();
         try {
             if (!others.isEmpty()) withdrawn.addAll(withdrawShared(others));
@@ -150,8 +154,10 @@ public final class WithdrawCommand extends Command {
                             "withdrew " + share.name(), "withdrawn " + share.name() + "  " + share.content()));
         }
         watched.removeAll(Watches.storedPaths(home().file(HomeFile.STORE)));
-        for (String path : watched)
-            output().note(path + " is no longer watched; other machines keep and serve their copies");
+        for (String path : watched) {
+            if (!syncs.report(path))
+                output().note(path + " is no longer watched; other machines keep and serve their copies");
+        }
         stillServed(withdrawn).forEach(output()::warn);
         GuestLinkRows.read(invocation()).noteThoseOf(withdrawn);
         if (!reachesTracker(agent().start()))

@@ -34,12 +34,18 @@ final class Exclusions {
             "\\.~lock\\..+#|lu\\d\\w+\\.tmp|~\\$.+", // LibreOffice, Microsoft Office
             "\\.goutputstream-\\w+|.+___jb_(?:tmp|old)___")); // GNOME, JetBrains
 
+    private static final Set<LeftOutReason> ONLY_FOR_NEW_PATHS =
+            Set.of(LeftOutReason.IGNORED, LeftOutReason.CONFLICT, LeftOutReason.EDITOR_FILE);
+
     private static final int MAX_IGNORE_FILE_BYTES = 16 << 20;
 
     private final ScanOptions options;
 
     /** In order of precedence: the excludes, then the ignore files from the innermost outwards. */
     private final List<Rule> rules;
+
+    /** Whether an ignore file names this folder or one above it, so that only the tracked paths in it are taken. */
+    private final boolean isIgnored;
 
     /** @param depth the number of names between the root and the folder that the patterns are relative to */
     record Rule(GlobList patterns, int depth, LeftOutReason reason, String text) {
@@ -49,10 +55,11 @@ final class Exclusions {
     }
 
     Exclusions(ScanOptions options) {
-        this(options, List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED, "")));
+        this(options, List.of(new Rule(options.excludes(), 0, LeftOutReason.EXCLUDED, "")), /* isIgnored= */ false);
     }
 
-    private Exclusions(ScanOptions options, List<Rule> rules) {
+    private Exclusions(ScanOptions options, List<Rule> rules, boolean isIgnored) {
+        this.isIgnored = isIgnored;
         this.options = options;
         this.rules = rules;
     }
@@ -79,10 +86,17 @@ final class Exclusions {
         return new String(text, mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
 
+    /** The rules for a subfolder that is taken, before its own ignore file is added. */
+    Exclusions entering(List<String> names) {
+        return ruleFor(names, /* isFolder= */ true).isPresent()
+                ? new Exclusions(options, rules, /* isIgnored= */ true)
+                : this;
+    }
+
     Exclusions withIgnoreFile(String text, int depth) {
         List<Rule> extended = new ArrayList<>(rules);
         extended.add(1, new Rule(GlobList.ofIgnoreFile(text), depth, LeftOutReason.IGNORED, text));
-        return new Exclusions(options, extended);
+        return new Exclusions(options, extended, isIgnored);
     }
 
     /** The text of the ignore file that the folder at this depth has. */
@@ -118,9 +132,16 @@ final class Exclusions {
 
     /** @param names the entry's path below the root */
     Optional<LeftOutReason> reasonFor(Path location, List<String> names, boolean isFolder) {
+        return reasonIfNew(location, names, isFolder)
+                .filter(reason -> !ONLY_FOR_NEW_PATHS.contains(reason)
+                        || !options.screen().tracks(String.join("/", names)));
+    }
+
+    private Optional<LeftOutReason> reasonIfNew(Path location, List<String> names, boolean isFolder) {
         if (VERSION_CONTROL.contains(names.getLast())) return Optional.of(LeftOutReason.VERSION_CONTROL);
         if (options.ownFiles().test(location) || names.getLast().equals(Folders.VOLUME_HOME))
             return Optional.of(LeftOutReason.OWN_FILE);
+        if (isIgnored) return Optional.of(LeftOutReason.IGNORED);
         for (Rule rule : rules) {
             GlobList.Match match = rule.match(names, isFolder);
             if (match == GlobList.Match.MATCHED) return Optional.of(rule.reason());
@@ -153,6 +174,7 @@ final class Exclusions {
             names.add(PathNames.current().treePath(path.getName(at)));
             boolean isFolder = !location.equals(path) || Files.isDirectory(location, options.linkOptions());
             if (current.reasonFor(location, names, isFolder).isPresent()) return true;
+            current = current.entering(names);
         }
         return false;
     }

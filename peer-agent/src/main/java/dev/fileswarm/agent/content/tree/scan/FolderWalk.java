@@ -171,7 +171,7 @@ final class FolderWalk {
         } else if (status.isPresent()) {
             visitor.entry(path, location, status.get());
             if (status.get().kind() == FileStatus.Kind.FOLDER && visitor.enters(path))
-                enter(location, status.get(), exclusions);
+                enter(location, status.get(), exclusions.entering(names));
         }
         names.removeLast();
     }

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.names.PathNames;
@@ -39,7 +40,17 @@ public final class FormerRules {
         boolean isFolder = entry instanceof TreeEntry.Folder;
         Optional<String> formerPath = formerPathOf(entry.path());
         if (isFolder) formerPath.ifPresent(path -> moved.put(entry.path(), path));
-        return match(entry.path(), isFolder).or(() -> formerPath.flatMap(path -> match(path, isFolder)));
+        return match(entry.path(), isFolder)
+                .or(() -> formerPath.flatMap(path -> match(path, isFolder)))
+                .or(() -> originalOf(entry.path()).flatMap(path -> match(path, isFolder)));
+    }
+
+    /** A sync renames the user's side of a conflict by itself, which must not get it past a rule. */
+    private static Optional<String> originalOf(String path) {
+        return Optional.of(TreePaths.name(path))
+                .filter(ConflictNames::isShared)
+                .flatMap(ConflictNames::originOf)
+                .map(origin -> TreePaths.child(TreePaths.parent(path), origin.original()));
     }
 
     /** A left-out path that has got another name, as {@code x.tmp} does, is meant to be published. */

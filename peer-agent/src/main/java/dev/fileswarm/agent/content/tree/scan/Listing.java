@@ -53,6 +53,7 @@ final class Listing implements FolderWalk.Visitor {
     /** The folders that lead to the current entry, outermost first. */
     private final List<FileStatus> parents = new ArrayList<>();
 
+    private String lastScreenedOut = "";
     private int entryCount;
     private int linkCount;
     private int lastFileNumber;
@@ -157,12 +158,20 @@ final class Listing implements FolderWalk.Visitor {
                 secrets.allowAnotherSearch();
                 add(path, location, status);
             }
-            case ScanScreen.Plain.LEAVE_OUT -> leftOut(path, LeftOutReason.UNFINISHED);
+            case ScanScreen.Plain.LEAVE_OUT -> {
+                lastScreenedOut = path;
+                leftOut(path, LeftOutReason.UNFINISHED);
+            }
             case ScanScreen.StandIn(Path file) -> {
                 source.standIns().put(path, file);
                 add(path, file, FileStatus.of(file));
             }
         }
+    }
+
+    @Override
+    public boolean enters(String path) {
+        return !path.equals(lastScreenedOut);
     }
 
     @Override

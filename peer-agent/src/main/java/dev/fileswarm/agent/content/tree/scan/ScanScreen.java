@@ -10,7 +10,7 @@ public interface ScanScreen {
 
     ScanScreen NONE = (_, _, _) -> Plain.TAKE;
 
-    /** What the scan does with an entry. Folders and links are always taken. */
+    /** What the scan does with an entry. A folder that is left out is not entered. */
     sealed interface Choice {}
 
     /** The choices that need no other file. */
@@ -31,6 +31,11 @@ public interface ScanScreen {
      * Returns whether to treat it like any other file.
      */
     default boolean keepsDesktopFile(String path, FileStatus status) throws IOException {
+        return false;
+    }
+
+    /** Whether a path is published already, and so stays although an ignore file or its name would leave it out, as in Git. */
+    default boolean tracks(String path) {
         return false;
     }
 

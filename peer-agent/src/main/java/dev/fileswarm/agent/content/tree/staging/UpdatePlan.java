@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Volume;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.Bytecode;
+import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.EntryText;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
@@ -25,16 +26,18 @@ import dev.fileswarm.agent.content.tree.displaced.Expectation;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlanner.Step;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.usage.FileUsage;
-import dev.fileswarm.agent.platform.usage.FileUsage.Answer;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -50,8 +53,6 @@ import org.jspecify.annotations.Nullable;
 public final class UpdatePlan {
     /** Smaller files are not searched for the pieces of a changed file. */
     public static final long MIN_REUSED_BYTES = 256 << 10;
-
-    private static final String SQLITE_LOG_SUFFIX = "-wal";
 
     /** Hears of the paths that have one step, in index order. The entry is the next version's, if that has one. */
     interface Visitor {
@@ -91,6 +92,7 @@ public final class UpdatePlan {
     private final List<Path> replacedLargeFiles = new ArrayList<>();
     private final List<Path> equalAddedFiles = new ArrayList<>();
     private boolean hasFolderInTheWay;
+    private Deferral deferral = Deferral.NONE;
 
     /** The dropped paths that this disk takes for paths of the next version, each with that path. */
     private Map<String, String> respellings = Map.of();
@@ -310,6 +312,7 @@ public final class UpdatePlan {
             position++;
             if (pair.former() instanceof TreeEntry.File
                     && !getsSlot
+                    && step != Step.DEFER
                     && !(step == Step.KEEP && pair.isUnchanged())
                     && !Bytecode.isCache(pair.any())) visitor.accept(pair);
         }
@@ -358,40 +361,58 @@ public final class UpdatePlan {
     }
 
     /**
-     * The files to replace or remove that a program is writing now. It would lose its writes, or damage the new file.
-     *
-     * <p>A file whose writers are unknown is not among them, since that would block every update.
+     * The files to replace or remove that are {@linkplain FilesInUse in use} now.
      *
      * @param warnings is told if the processes cannot be searched
      */
     public PathList filesInUse(FileUsage usage, Consumer<String> warnings) throws IOException {
-        PathList.Builder inUse = new PathList.Builder();
-        if (replaced.isEmpty()) return inUse.build();
-        boolean isUnknown = false;
+        PathList.Builder found = new PathList.Builder();
+        if (replaced.isEmpty()) return found.build();
+        FilesInUse inUse = new FilesInUse(usage, former);
         int position = 0;
         for (EntryPair pair : pairs()) {
-            if (!replaced.get(position++)) continue;
-            Path path = locate(pair);
-            Answer isOpen = usage.isOpenForWriting(path);
-            isUnknown |= isOpen == Answer.UNKNOWN;
-            if (isOpen == Answer.YES
-                    || usage.isMappedForWriting(path) == Answer.YES
-                    || hasOwnLog(pair, path)
-                    || usage.blocksRename(path)) inUse.add(pair.any().path());
+            if (replaced.get(position++) && inUse.contains(pair.any().path(), locate(pair)))
+                found.add(pair.any().path());
         }
-        if (isUnknown)
-            usage.problem()
-                    .ifPresent(problem ->
-                            warnings.accept("cannot tell whether a program is writing the files to replace in " + target
-                                    + ": " + problem));
-        return inUse.build();
+        inUse.problem()
+                .ifPresent(problem -> warnings.accept(
+                        "cannot tell whether a program is writing the files to replace in " + target + ": " + problem));
+        return found.build();
     }
 
-    /** SQLite would apply the write-ahead log of another account's program, or of one that has crashed, to the new file. */
-    private boolean hasOwnLog(EntryPair pair, Path path) {
-        String log = pair.any().path() + SQLITE_LOG_SUFFIX;
-        return new File(path + SQLITE_LOG_SUFFIX).length() > 0
-                && (former == null || former.index().find(log).isEmpty());
+    /**
+     * Leaves some files for a later update, with the dropped folders above them. Returns false, and changes nothing, if their new versions
+     * exceed the size, or if one of them or of those folders changes its type.
+     */
+    public boolean defer(PathList files, long maxBytes) {
+        if (files.count() > files.paths().size()) return false;
+        Set<String> paths = new HashSet<>();
+        for (String file : files.paths()) {
+            for (String path = file; !path.isEmpty(); path = TreePaths.parent(path)) paths.add(path);
+        }
+        SortedMap<String, String> entries = new TreeMap<>();
+        BitSet positions = new BitSet();
+        long bytes = 0;
+        int position = -1;
+        for (EntryPair pair : pairs()) {
+            position++;
+            if (!paths.contains(pair.any().path())) continue;
+            boolean isFile = replaced.get(position);
+            if (!isFile && pair.next() instanceof TreeEntry.Folder) continue;
+            if (isFile && pair.next() instanceof TreeEntry.File file) bytes += file.sizeBytes();
+            else if (pair.next() != null) return false;
+            entries.put(pair.any().path(), EntryText.of(pair.next()));
+            positions.set(position);
+        }
+        if (bytes > maxBytes) return false;
+        positions.stream().forEach(deferred -> steps.set(deferred, Step.DEFER));
+        replaced.andNot(positions);
+        deferral = new Deferral(entries);
+        return true;
+    }
+
+    Deferral deferral() {
+        return deferral;
     }
 
     /** What the update does to the target. */
@@ -421,7 +442,8 @@ public final class UpdatePlan {
             if (step != Step.KEEP && found.exists() && !found.isFolder()) occupied.set(position);
             Path path = found.path();
             boolean isExpendable = rules == UpdateRules.FORCED || Bytecode.isCache(pair.any());
-            boolean mayChange = step == Step.LEAVE || (isExpendable && step != Step.KEEP && !hasFolder(pair));
+            boolean mayChange =
+                    step == Step.LEAVE || step == Step.DEFER || (isExpendable && step != Step.KEEP && !hasFolder(pair));
             if (Expectation.stampOf(found) != stamps[position++] && !mayChange) {
                 throw new StoreException(
                         StoreException.Kind.EXISTS,

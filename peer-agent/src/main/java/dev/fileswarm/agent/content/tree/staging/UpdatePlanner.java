@@ -30,6 +30,9 @@ final class UpdatePlanner {
         RECOMPILED,
         WRITE,
         REMOVE,
+
+        /** A program has the file open, so a later update writes or removes it. */
+        DEFER,
         /** Writing or removing would lose the user's data. */
         CONFLICT
     }

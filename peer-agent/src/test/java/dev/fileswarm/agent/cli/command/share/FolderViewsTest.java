@@ -55,6 +55,12 @@ class FolderViewsTest {
                 .onTerminal(80);
     }
 
+    private CommandLineRunner inside(Path workingFolder, CommandLineRunner home) {
+        return new CommandLineRunner(workingFolder)
+                .with("FILESWARM_TRACKER", homes.tracker().url())
+                .with("FILESWARM_HOME", home.home().toString());
+    }
+
     /** Without the path and the optional columns, which depend on the path's length. */
     private List<String> rows(CommandLineRunner home) {
         var ran = terminal(home).run("shares");
@@ -210,6 +216,68 @@ class FolderViewsTest {
         assertThat(terminal(ben).onTerminal(400).run("get", "anna/docs").err())
                 .contains("you also have anna/docs in ", "get anna/docs -o /");
         assertThat(terminal(ben).run("get", "anna/docs").err()).doesNotContain("also have");
+    }
+
+    @Test
+    void get_inside_a_working_copy_offers_to_update_it_and_a_second_copy_holds_its_watch() throws IOException {
+        succeed(ben, "get", "anna/docs", "-o", bens.toString());
+        Files.writeString(annas.resolve("plan"), "edited");
+        succeed(anna, "push", annas.toString(), "docs", "--watch");
+
+        assertThat(inside(bens, ben)
+                        .onTerminal()
+                        .typing("y\n")
+                        .run("get", "anna/docs")
+                        .err())
+                .contains("Update it");
+        assertThat(bens.resolve("plan")).hasContent("edited");
+        assertThat(bens.resolve("docs")).doesNotExist();
+
+        assertThat(inside(annas, anna).run("get", "anna/docs").err())
+                .contains("warning", "a second copy", "get anna/docs -o " + annas);
+        await().untilAsserted(() ->
+                assertThat(anna.run("status").err()).contains("is held: \"docs\" is a second copy of anna/docs"));
+    }
+
+    @Test
+    void withdrawing_a_sync_warns_of_what_only_this_machine_has() throws IOException {
+        succeed(anna, "sync", annas.toString(), "docs", "--with", "ben");
+        Files.writeString(annas.resolve(".env"), "PASSWORD=example");
+        await().untilAsserted(() -> assertThat(anna.run("status").err()).contains("has stopped"));
+
+        assertThat(anna.run("withdraw", annas.toString()).err())
+                .contains(
+                        "is no longer synced",
+                        "no other machine that is online has your v1",
+                        "only this machine has your changes to \".env\"");
+    }
+
+    @Test
+    void a_rollback_of_a_synced_folder_fails_if_its_target_has_no_source() throws IOException {
+        succeed(anna, "sync", annas.toString(), "docs", "--with", "ben");
+        Files.writeString(annas.resolve("plan"), "edited");
+        await().untilAsserted(() ->
+                assertThat(anna.run("status").err()).contains("up to date (v2)", "anna changed \"plan\" in v2"));
+        succeed(anna, "withdraw", "anna/docs:v1", "--forget");
+
+        var ran = ben.run("rollback", "anna/docs");
+
+        assertThat(ran.status()).as(ran.err()).isEqualTo(5);
+        assertThat(ran.err()).contains("the tag has not moved");
+    }
+
+    @Test
+    void a_get_that_waits_for_an_offline_publisher_names_a_version_that_is_online() throws Exception {
+        succeed(ben, "get", "anna/docs", "-o", bens.toString());
+        Files.writeString(annas.resolve("plan"), "edited");
+        succeed(anna, "push", annas.toString(), "docs");
+        homes.stop(anna);
+
+        assertThat(ben.run("get", "anna/docs", "-o", "newest", "--give-up-after", "2")
+                        .err())
+                .contains("and is offline", "get anna/docs:v1", "subscribe anna/docs --archive")
+                .doesNotContain(" tag ");
+        succeed(ben, "get", "anna/docs:v1", "-o", "older");
     }
 
     @Test

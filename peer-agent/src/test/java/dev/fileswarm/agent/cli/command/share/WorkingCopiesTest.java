@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli.command.share;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.tracker.FakeTracker;
@@ -78,12 +80,39 @@ class WorkingCopiesTest extends TwoWritersFixture {
         assertThat(ok(push(anna, annas, "--strict")))
                 .contains("warning", "ben has pushed", "\"plan\"")
                 .doesNotContain("\"notes\"");
-        assertThat(failed(get(ben, bens))).contains("does not build on v2", "\"notes\", \"plan\"");
+        assertThat(ok(get(ben, bens)))
+                .contains("lacks the changes that you have pushed as v2", "kept your changes to \"plan\"");
         assertThat(bens.resolve("plan")).hasContent("by ben");
+        assertThat(bens.resolve("notes")).hasContent("by anna");
 
         ok(get(ben, bens, "--force"));
         ok(anna.run("get", artifact + ":v2", "-o", folder.resolve("v2").toString(), "--give-up-after", "20"));
         assertThat(folder.resolve("v2/plan")).hasContent("by ben");
+    }
+
+    @Test
+    void without_an_ancestor_an_update_replaces_nothing_that_was_pushed_from_here() throws IOException {
+        benPushesPlan();
+        Files.writeString(annas.resolve("notes"), "by anna");
+        ok(push(anna, annas));
+        homes.stop(ben);
+        Folders.deleteRecursively(StoreFile.HISTORY.in(HomeFile.STORE.in(ben.home())));
+
+        assertThat(failed(get(ben, bens))).contains("does not build on v2", "\"notes\", \"plan\"");
+        assertThat(bens.resolve("plan")).hasContent("by ben");
+    }
+
+    @Test
+    void status_and_shares_name_a_conflict_copy_until_it_is_gone() throws IOException {
+        benPushesPlan();
+        Files.writeString(annas.resolve("plan"), "by anna");
+        ok(get(anna, annas, "--keep-both"));
+        homes.stop(anna);
+
+        assertThat(anna.run("status").err()).contains("has conflict copies: \"plan (conflict, anna)\"");
+        assertThat(anna.run("shares", "--json").out()).contains("\"conflicts\"", "plan (conflict, anna)");
+        Files.delete(annas.resolve("plan (conflict, anna)"));
+        assertThat(anna.run("status").err()).doesNotContain("conflict");
     }
 
     @Test
@@ -273,7 +302,8 @@ class WorkingCopiesTest extends TwoWritersFixture {
         ok(push(ben, bens));
         ok(push(anna, annas));
 
-        assertThat(ok(get(ben, bens))).contains("does not build on v2", "\"plan\"");
+        assertThat(ok(get(ben, bens)))
+                .contains("lacks the changes that you have pushed as v2", "kept your deletion of \"plan\"");
     }
 
     @Test

@@ -1,8 +1,9 @@
-package dev.fileswarm.agent.folder.working;
+package dev.fileswarm.agent.artifact;
 
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -36,27 +37,48 @@ public record Lineage(List<Range> ranges) {
     }
 
     /** A version, and those that it builds on. */
-    static Lineage of(ArtifactVersion version) {
+    public static Lineage of(ArtifactVersion version) {
         return of(version.number(), version.attributes().get(TreeRequest.BASE_ATTRIBUTE));
     }
 
     /** The same from the version's attribute, of which malformed parts and later versions are ignored. */
     public static Lineage of(long number, @Nullable String base) {
-        List<Range> ranges = new ArrayList<>(List.of(new Range(number, number)));
+        Lineage upToOwn = new Lineage(List.of(new Range(0, number)));
+        return parse(base).intersection(upToOwn).union(ofNumbers(List.of(number)));
+    }
+
+    static Lineage parse(@Nullable String base) {
+        List<Range> ranges = new ArrayList<>();
         for (String word : Objects.requireNonNullElse(base, "").split(",", -1)) {
             Matcher range = RANGE.matcher(word);
             if (!range.matches()) continue;
             long last = Long.parseLong(Objects.requireNonNullElse(range.group(2), range.group(1)));
-            ranges.add(new Range(Long.parseLong(range.group(1)), Math.min(last, number)));
+            ranges.add(new Range(Long.parseLong(range.group(1)), last));
         }
         return merge(ranges.stream());
+    }
+
+    /** Exactly these versions. */
+    public static Lineage ofNumbers(Collection<Long> numbers) {
+        return merge(numbers.stream().map(number -> new Range(number, number)));
     }
 
     public boolean contains(long number) {
         return ranges.stream().anyMatch(range -> range.first() <= number && number <= range.last());
     }
 
-    long size() {
+    /**
+     * Whether this includes a version and all that the version builds on. After a skip, a lineage can list an undone version without those.
+     * The numbers below the first range do not count, since an attribute may have dropped them.
+     */
+    public boolean includes(long number, Lineage itsLineage) {
+        if (!contains(number)) return false;
+        Lineage listable = itsLineage.intersection(
+                new Lineage(List.of(new Range(ranges.getFirst().first(), number))));
+        return intersection(listable).size() == listable.size();
+    }
+
+    public long size() {
         return ranges.stream()
                 .mapToLong(range -> range.last() - range.first() + 1)
                 .sum();
@@ -66,7 +88,7 @@ public record Lineage(List<Range> ranges) {
         return merge(Stream.concat(ranges.stream(), other.ranges.stream()));
     }
 
-    Lineage intersection(Lineage other) {
+    public Lineage intersection(Lineage other) {
         return merge(ranges.stream()
                 .flatMap(left -> other.ranges.stream()
                         .map(right -> new Range(

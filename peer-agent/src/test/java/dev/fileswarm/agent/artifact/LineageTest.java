@@ -1,4 +1,4 @@
-package dev.fileswarm.agent.folder.working;
+package dev.fileswarm.agent.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

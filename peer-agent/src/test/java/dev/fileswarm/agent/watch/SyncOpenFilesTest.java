@@ -1,0 +1,122 @@
+package dev.fileswarm.agent.watch;
+
+import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.service.artifact.WatchStatus.State;
+import dev.fileswarm.protocol.name.Reference;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An open document delays only itself. */
+@Tag("slow")
+class SyncOpenFilesTest extends SyncFixture {
+    private static final List<String> PAIR = List.of("anna", "ben");
+
+    @BeforeEach
+    void shareWithBen() throws Exception {
+        share(List.of("ben", "carl"), List.of());
+        trees("ben").sync(joining("ben", false), NOBODY);
+        awaitEqual(PAIR);
+    }
+
+    @Test
+    void other_files_go_on_in_both_directions_and_the_open_one_follows_when_it_is_closed() throws Exception {
+        Process editor = open("anna", "a.txt");
+        save("ben", "a.txt", "Ben's");
+        awaitState("anna", State.WAITING, "except \"a.txt\", which a program has open");
+
+        save("ben", "c.txt", "from Ben");
+        awaitFile("anna", "c.txt", "from Ben");
+        save("anna", "d.txt", "from Anna");
+        awaitFile("ben", "d.txt", "from Anna");
+        assertThat(docs.resolve("a.txt")).hasContent("first");
+        assertThat(folderOf("ben").resolve("a.txt")).hasContent("Ben's");
+
+        editor.destroy();
+        awaitFile("anna", "a.txt", "Ben's");
+        assertThat(awaitEqual(PAIR)).containsOnlyKeys("a.txt", "sub/b.txt", "c.txt", "d.txt");
+    }
+
+    @Test
+    void the_waiting_bytes_outlast_a_restart_and_are_served_without_their_author() throws Exception {
+        Process editor = open("anna", "a.txt");
+        save("ben", "a.txt", "Ben's");
+        awaitState("anna", State.WAITING, "a program has open");
+        agents.stop("ben");
+        agents.stop("anna");
+
+        save("anna", "d.txt", "from Anna");
+        awaitVersion(3, State.WAITING);
+        trees("carl").sync(joining("carl", false), NOBODY);
+        assertThat(filesOf("carl")).containsEntry("a.txt", "Ben's").containsEntry("d.txt", "from Anna");
+        agents.stop("carl");
+
+        editor.destroy();
+        awaitFile("anna", "a.txt", "Ben's");
+        awaitVersion(3, State.CURRENT);
+    }
+
+    @Test
+    void a_save_in_the_open_file_is_a_conflict() throws Exception {
+        Process editor = open("anna", "a.txt");
+        save("ben", "a.txt", "Ben's");
+        awaitState("anna", State.WAITING, "a program has open");
+
+        editor.getOutputStream().write(" and more".getBytes(StandardCharsets.UTF_8));
+        editor.getOutputStream().close();
+
+        awaitFile("ben", "a (conflict from anna).txt", "first and more");
+        assertThat(awaitEqual(PAIR)).containsEntry("a.txt", "Ben's");
+    }
+
+    @Test
+    void a_folder_that_a_colleague_has_renamed_goes_when_its_open_file_is_closed() throws Exception {
+        Process editor = open("anna", "sub/b.txt");
+        Files.move(folderOf("ben").resolve("sub"), folderOf("ben").resolve("renamed"));
+        awaitFile("anna", "renamed/b.txt", "bee");
+        awaitState("anna", State.WAITING, "sub/b.txt");
+
+        save("anna", "d.txt", "from Anna");
+        awaitFile("ben", "d.txt", "from Anna");
+        assertThat(folderOf("ben").resolve("sub")).doesNotExist();
+
+        editor.destroy();
+        await().until(() -> Files.notExists(docs.resolve("sub")));
+        assertThat(awaitEqual(PAIR)).containsOnlyKeys("a.txt", "renamed/b.txt", "d.txt");
+    }
+
+    @Test
+    void the_whole_update_waits_if_the_open_file_becomes_a_folder() throws Exception {
+        Process editor = open("anna", "a.txt");
+        agents.stop("ben");
+        Files.delete(folderOf("ben").resolve("a.txt"));
+        save("ben", "a.txt/inner", "Ben's");
+        trees("ben");
+
+        assertThat(awaitState("anna", State.WAITING, "a.txt").behind()).isEqualTo(2);
+        editor.destroy();
+        awaitFile("anna", "a.txt/inner", "Ben's");
+    }
+
+    @Test
+    void after_the_sync_has_ended_a_get_brings_the_file_without_a_conflict() throws Exception {
+        Process editor = open("anna", "a.txt");
+        save("ben", "a.txt", "Ben's");
+        awaitState("anna", State.WAITING, "a program has open");
+        agents.agent("anna").withdraw(List.of(docs.toString()));
+        editor.destroy();
+        editor.waitFor();
+
+        agents.agent("anna")
+                .fetch(TreeAgents.request(anna().resolve(Reference.parse(DOCS)).version(), docs), NOBODY);
+
+        assertThat(filesOf("anna")).isEqualTo(filesOf("ben"));
+    }
+}
