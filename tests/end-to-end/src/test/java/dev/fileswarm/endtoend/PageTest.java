@@ -316,7 +316,6 @@ class PageTest {
         Path notes = network.file("outbox/petes-notes.txt", 2_000, 4);
         network.file("outbox/plan.txt", 1_000, 4);
         browser.click("nav a", "Sharing");
-        browser.await(".notice", "The gateway's cache uses");
         browser.click("button", "Offer files");
         pick(notes.getParent());
         select("petes-notes.txt");
@@ -397,19 +396,21 @@ class PageTest {
         browser.await("dialog code", "subscribe pete/diary");
         browser.confirm("Done");
         Files.writeString(diary.resolve("tuesday.txt"), "rain");
-        browser.await(ROW, "Current at v2");
+        await().atMost(Fileswarm.TIMEOUT).until(() -> pete.run("status").err().contains("current at v2"));
+        assertThat(browser.await(ROW, "Up to date").getText()).contains("pete/diary", diary.toString());
 
         Files.writeString(diary.resolve(".env"), "PASSWORD=example");
-        assertThat(browser.await("[role=alert]", "pete/diary is held").getText())
+        assertThat(browser.await("[role=alert]", "pete/diary has stopped").getText())
                 .contains(".env");
         checkLook("agent-watch");
         browser.click(".notice button", "Review");
         browser.await("dialog [role=alert]", ".env");
         browser.click("dialog button", "Push");
         browser.confirm("Done");
-        browser.await(ROW, "Current at v3");
+        browser.await(ROW, "Up to date");
+        assertThat(pete.run("status").err()).contains("at v3");
 
-        browser.click("button[aria-label='Stop keeping pete/diary current']");
+        browser.click("button[aria-label='Stop sharing pete/diary']");
         browser.await("dialog", "pete/diary will no longer be kept current");
         browser.confirm("Stop sharing");
         browser.awaitGone(ROW, "pete/diary");
@@ -488,7 +489,7 @@ class PageTest {
 
         Path paulas = pushAsWriter();
         browser.open(petesPage + "sharing?q=Reviews");
-        assertThat(browser.await(ROW, "0 files").getText()).contains("pete/Reviews:v1", "pete, paula", "v2");
+        assertThat(browser.await(ROW, "v2 is newer").getText()).contains("pete/Reviews:v1", "pete, paula");
         updateAfterConflict(petes);
         assertThat(petes.resolve(REVIEW)).hasContent("by paula");
         pushPastLateConcern(petes, paulas);
@@ -520,10 +521,12 @@ class PageTest {
     private void updateAfterConflict(Path petes) throws IOException {
         Files.writeString(petes.resolve(REVIEW), "by pete");
         browser.click("button", "Check now");
-        browser.await(ROW, "1 file");
+        browser.await(ROW, "1 edited");
         browser.click("button", "Push again");
         browser.await("dialog button", "Push anyway");
+        browser.await("dialog input[name=message]").sendKeys("Mine", Keys.ENTER); // must not drop her version
         checkLook("agent-push-again");
+        assertThat(pete.run("versions", "Reviews").out()).doesNotContain("v3");
 
         browser.click("dialog button", "Update");
         browser.await("[aria-label=Conflicts]", REVIEW);

@@ -71,6 +71,13 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
     void addTo(PageApi api) {
         TreesService trees = agent.trees();
         api.query("folders", () -> survey(Duration.ZERO));
+        api.query("folders/conflicts", trees::conflicts);
+        api.call(
+                "folders/of",
+                ArtifactId.class,
+                artifact -> trees.folders().stream()
+                        .filter(copy -> copy.artifact().equals(artifact))
+                        .toList());
         api.query("folders/edits", () -> survey(EDITS_LIMIT));
         api.call(
                 "folders/at",

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.app.page;
 
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.SyncInvitation;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeLines;
@@ -20,13 +21,14 @@ import org.jspecify.annotations.NullMarked;
 /** The routes of the People view: conversations, private links, blocks, and the agent's other notices. */
 @NullMarked
 record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
-    /** The {@code offers} are the files that messages announce, by message id. */
+    /** The {@code offers} and {@code invitations} are the files and folders that messages announce, by message id. */
     record Overview(
             List<String> online,
             List<PrivateTalk> privateLinks,
             List<Blocked> blocks,
             List<ChatMessage> messages,
-            Map<String, OfferNotice> offers) {}
+            Map<String, OfferNotice> offers,
+            Map<String, SyncInvitation> invitations) {}
 
     /** An unread notice that is no message, with its text for people. */
     record Activity(long number, Instant at, String text, Notice notice) {}
@@ -61,11 +63,15 @@ record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
     private Overview overview() throws AgentException, IOException {
         List<ChatMessage> messages = monitor.messages();
         Map<String, OfferNotice> offers = new HashMap<>();
+        Map<String, SyncInvitation> invitations = new HashMap<>();
         for (ChatMessage message : messages) {
-            if (!message.conversation().equals(ChatMessage.EVERYONE))
-                OfferNotice.parse(message.from(), message.text()).ifPresent(offer -> offers.put(message.id(), offer));
+            if (message.conversation().equals(ChatMessage.EVERYONE)) continue;
+            OfferNotice.parse(message.from(), message.text()).ifPresent(offer -> offers.put(message.id(), offer));
+            SyncInvitation.parse(message.from(), message.text())
+                    .ifPresent(found -> invitations.put(message.id(), found));
         }
-        return new Overview(monitor.onlinePeers(), people.privateTalks(), people.blocks(), messages, offers);
+        return new Overview(
+                monitor.onlinePeers(), people.privateTalks(), people.blocks(), messages, offers, invitations);
     }
 
     private List<Activity> activity() throws AgentException, IOException {

@@ -79,6 +79,7 @@ public final class WebPage implements Extension {
         new TransferRoutes(agent, monitor, guard).addTo(api);
         new SharingRoutes(agent, monitor, guard).addTo(api);
         new FolderRoutes(agent, monitor, guard).addTo(api);
+        new SyncRoutes(agent, guard).addTo(api);
         new HistoryRoutes(agent, guard).addTo(api);
         new SubscriptionRoutes(agent.subscriptions(), guard).addTo(api);
         new PeopleRoutes(agent.people(), monitor).addTo(api);

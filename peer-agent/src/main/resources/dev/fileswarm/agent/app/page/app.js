@@ -14,6 +14,8 @@ import { FileView } from '/page/history/file.js';
 import { PeopleView } from '/page/people/people.js';
 import { SettingsView } from '/page/settings.js';
 import { SharingView } from '/page/sharing/sharing.js';
+import { FolderView } from '/page/sync/folder.js';
+import { Invitations } from '/page/sync/start.js';
 import { DownloadView } from '/page/transfers/download.js';
 import { TransfersView } from '/page/transfers/transfers.js';
 
@@ -42,7 +44,7 @@ export function App() {
   /** @type {Record<string, number>} */
   const counts = {
     transfers: agent.downloads.filter((download) => download.state === 'running').length,
-    sharing: agent.watches.filter((watch) => watch.state === 'held').length,
+    sharing: agent.watches.filter((watch) => watch.state === 'held' || watch.conflicts.length > 0).length,
     people: agent.unreadMessages,
   };
   const nav = SECTIONS.map(({ key, label, icon }) => ({
@@ -59,6 +61,7 @@ export function App() {
       status=${html`<${Status} agent=${agent} isLost=${Boolean(error)} />`}
       banner=${banner(agent, error)}
     >
+      <${Invitations} />
       ${viewOf(section, path.slice(1))}
     <//>
   <//>`;
@@ -73,7 +76,7 @@ function viewOf(section, [first, second, third]) {
     case 'transfers':
       return first === 'download' ? html`<${DownloadView} />` : html`<${TransfersView} tab=${first} />`;
     case 'sharing':
-      return html`<${SharingView} tab=${first} />`;
+      return first === 'folder' ? html`<${FolderView} />` : html`<${SharingView} tab=${first} />`;
     case 'people':
       return html`<${PeopleView} tab=${first} peer=${second} />`;
     case 'settings':

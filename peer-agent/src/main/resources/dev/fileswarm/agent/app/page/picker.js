@@ -32,6 +32,7 @@ export function Picker({ title, start, action, withFiles = false, onChoose, onCl
   const [listing, setListing] = useState(/** @type {?Listing} */ (null));
   const [problem, setProblem] = useState('');
   const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
+  const [newName, setNewName] = useState(/** @type {?string} */ (null));
   const requests = useRef(0);
 
   /** @param {string} path */
@@ -47,6 +48,12 @@ export function Picker({ title, start, action, withFiles = false, onChoose, onCl
     } catch (error) {
       if (request === requests.current) setProblem(/** @type {Error} */ (error).message);
     }
+  }
+
+  async function create() {
+    const created = await post('folder/create', { parent: listing?.path, name: newName });
+    setNewName(null);
+    await open(created.path);
   }
   // Before the first paint, so that it cannot overwrite what the user has typed.
   useLayoutEffect(() => void open(start), [start]);
@@ -85,7 +92,13 @@ export function Picker({ title, start, action, withFiles = false, onChoose, onCl
         onInput=${(/** @type {any} */ event) => setTyped(event.target.value)}
         onKeyDown=${(/** @type {any} */ event) => event.key === 'Enter' && open(event.target.value)}
       />
+      ${!withFiles && html`<button type="button" disabled=${!listing} onClick=${() => setNewName('')}><${Icon} name="plus" />New folder</button>`}
     </div>
+    ${newName !== null &&
+    html`<div class="picker-path">
+      <input aria-label="Name of the new folder" placeholder="Name" value=${newName} onInput=${(/** @type {any} */ event) => setNewName(event.target.value)} />
+      <${ActionButton} action=${create}>Create<//>
+    </div>`}
     ${problem && html`<${Notice} tone="danger">${problem}<//>`}
     <div class="picker-entries">
       ${!listing && !problem && html`<${Loading} what="the folder" />`}

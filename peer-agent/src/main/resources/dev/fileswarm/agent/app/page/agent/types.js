@@ -9,6 +9,7 @@
  * @property {Record<string, string>} treeDownloads
  * @property {Upload[]} uploads
  * @property {Watch[]} watches
+ * @property {Invitation[]} invitations
  * @property {number} unreadMessages
  * @property {number} tableRevision
  * @property {string} downloadFolder
@@ -64,15 +65,18 @@
  *   versions: number[], isPrivate: ?boolean, readers: ?string[], writers: ?string[], edited: ?number, tagVersion: ?number,
  *   hasNewer: ?boolean, isPart: boolean}} ServedFolder
  * @typedef {{path: string, artifact: string, tag: string, version: number, state: 'current' | 'pending' | 'waiting' | 'held',
- *   problem: ?string, advice: string, polling: ?string}} Watch
+ *   activity: string, problem: ?string, advice: string, polling: ?string, sync: ?('writer' | 'reader'), behind: ?number,
+ *   conflicts: string[], recent: SyncChange[]}} Watch
+ * @typedef {{version: number, by: string[], time: string, added: number, changed: number, removed: number, paths: string[]}} SyncChange
+ * @typedef {{artifact: string, tag: string, notice?: number}} Invitation `notice` is the number of its unread message
  */
 
 /**
  * @typedef {{id: string, conversation: string, from: string, text: string, sentAt: string, isPrivate: boolean,
- *   unreadNotice: ?number, offer?: OfferNotice}} Message the page adds `offer` from `offers`
+ *   unreadNotice: ?number, offer?: OfferNotice, invitation?: Invitation}} Message the page adds the last two from `People`
  * @typedef {{artifact: string, fileName: string}} OfferNotice
  * @typedef {{online: string[], privateLinks: {peer: string}[], blocks: {name: string}[], messages: Message[],
- *   offers: Record<string, OfferNotice>}} People
+ *   offers: Record<string, OfferNotice>, invitations: Record<string, Invitation>}} People
  * @typedef {{number: number, at: string, text: string, notice: any}} Activity
  */
 

@@ -21,6 +21,8 @@ import { DeletedFiles } from '/page/history/deleted.js';
 import { useHeld } from '/page/history/held.js';
 import { isRoot } from '/page/sharing/publish.js';
 import { SubscribeDialog } from '/page/sharing/subscriptions.js';
+import { JoinDialog, syncOf } from '/page/sync/start.js';
+import { folderLink } from '/page/sync/state.js';
 import { ActionButton, Pending } from '/page/widgets.js';
 
 /** @import { Tag, Version } from '/page/agent/types.js' */
@@ -33,6 +35,7 @@ export function ArtifactView({ owner, name }) {
   const agent = useAgent();
   const { params } = useRoute();
   const [isSubscribing, setSubscribing] = useState(false);
+  const [isJoining, setJoining] = useState(false);
   const [showsWriters, setShowsWriters] = useState(false);
   const artifact = `${owner}/${name}`;
   const { data, error, refresh } = usePoll((signal) => post('artifact', artifact, { signal }), INTERVAL_MILLIS, [artifact]);
@@ -64,6 +67,8 @@ export function ArtifactView({ owner, name }) {
   const online = agent.isConnected ? version.completeCopies : null;
   const isLatest = tags.some((tag) => tag.name === 'latest' && tag.version === version.number);
   const item = { name, reference: `${artifact}:v${version.number}`, tag: isLatest ? 'latest' : undefined, paths: [] };
+  const invitation = { artifact, tag: 'latest' };
+  const sync = syncOf(invitation, agent.watches);
   const tabs = [
     { label: 'Files', href: linkTo(version), current: tab === '' },
     { label: 'Changes', href: linkTo(version, { tab: 'changes' }), current: tab === 'changes' },
@@ -80,7 +85,8 @@ export function ArtifactView({ owner, name }) {
       <${ShareButtons} item=${{ ...item, reference: [item.reference, params.get('path')].filter(Boolean).join('/') }} />
       ${isOwn && html`<button type="button" onClick=${() => setShowsWriters(true)}>Writers</button>`}
       ${isOwn && data && html`<${RemoveButton} version=${version} versions=${data.versions} tags=${tags} refresh=${() => Promise.all([refresh(), refreshHeld()])} />`}
-      <button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>
+      ${sync ? html`<a class="button" href=${folderLink(sync)}>Synced here</a>` : html`<button type="button" onClick=${() => setJoining(true)}>Sync</button>`}
+      ${!sync && html`<button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>`}
       ${version.isListed && html`<${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>`}
     <//>
     <${Readers} artifact=${artifact} />
@@ -104,6 +110,7 @@ export function ArtifactView({ owner, name }) {
       linkToFile=${(/** @type {string} */ path) => linkToFile(path, version)}
     />`}
     ${showsWriters && html`<${WritersDialog} artifact=${artifact} onClose=${() => setShowsWriters(false)} />`}
+    ${isJoining && html`<${JoinDialog} invitation=${invitation} onClose=${() => setJoining(false)} />`}
     ${isSubscribing && html`<${SubscribeDialog} reference=${artifact} onClose=${() => setSubscribing(false)} />`}
   <//>`;
 }

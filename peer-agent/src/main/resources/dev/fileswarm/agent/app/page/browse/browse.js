@@ -18,6 +18,7 @@ import { PathResults, usePathSearch } from '/page/browse/paths.js';
 import { ShareButtons } from '/page/browse/share.js';
 import { startDownloads } from '/page/browse/start.js';
 import { DownloadFolder } from '/page/download-folder.js';
+import { ShareFolderButton } from '/page/sync/start.js';
 import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
 /**
@@ -115,7 +116,7 @@ export function BrowseView() {
   const subtitle = showsRows ? summary : 'Files inside pushed folders';
 
   return html`
-    <${ViewHeader} title="Browse" subtitle=${files.data && subtitle}><${DownloadFolder} /><//>
+    <${ViewHeader} title="Browse" subtitle=${files.data && subtitle}><${DownloadFolder} /><${ShareFolderButton} /><//>
     <${Tabs} label="Kinds" items=${tabs} />
     <div class="toolbar">
       <${SearchField} label="Search files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />

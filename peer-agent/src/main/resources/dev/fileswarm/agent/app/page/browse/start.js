@@ -5,8 +5,10 @@ import { joinPath, placeOf } from '/kit/folder.js';
 import { count } from '/kit/format.js';
 import { toast } from '/kit/toast.js';
 import { Refusal, post } from '/page/agent/api.js';
+import { isRoot } from '/page/sharing/publish.js';
 
 /** @import { AgentState } from '/page/agent/state.js' */
+/** @import { WorkingCopy } from '/page/agent/types.js' */
 
 /**
  * An offered file, or an artifact's version with the paths to fetch (all of it if there are none). A `root` is saved in the artifact's place.
@@ -60,9 +62,11 @@ export function downloadPath(agent, version, path) {
  */
 async function start(item, folder) {
   const isTree = 'reference' in item;
+  const existing = isTree && item.tag && !item.root && !item.saveAs && item.paths.length === 0 && (await chooseWorkingCopy(item, folder));
+  if (existing === 'cancel') return false;
   const route = isTree ? 'downloads/tree' : 'downloads';
   const request = isTree
-    ? { reference: item.reference, tag: item.tag, root: item.root, saveAs: item.saveAs, paths: item.paths, folder }
+    ? { reference: item.reference, tag: item.tag, root: item.root, saveAs: item.saveAs, paths: item.paths, folder, ...existing }
     : { content: item.content, name: item.name, folder };
   try {
     await post(route, request);
@@ -73,6 +77,28 @@ async function start(item, folder) {
     await (answer === 'action' ? post(route, { ...request, force: true }) : post('downloads/tree/keep-both', request));
   }
   return true;
+}
+
+/**
+ * A user who has the folder elsewhere probably means to update it. A second copy may even land inside the first.
+ *
+ * @param {{name: string, reference: string}} item
+ * @param {string} folder where a new copy would go
+ * @returns {Promise<'cancel' | ?{folder: string, saveAs: string}>} the place of the copy to update; null to download as usual
+ */
+async function chooseWorkingCopy({ name, reference }, folder) {
+  /** @type {WorkingCopy[]} */
+  const copies = (await post('folders/of', reference.replace(/:.*/, ''))).filter(isRoot);
+  if (copies.length === 0 || copies.some((copy) => copy.path === joinPath(folder, name))) return null;
+  const [{ path }] = copies;
+  const answer = await chooseAction({
+    title: 'Update your folder?',
+    text: `You have ${name} in ${path}. Update brings it to this version, and keeps your edits.`,
+    action: 'Download another copy',
+    alternative: 'Update',
+  });
+  if (answer === 'action') return null;
+  return answer === 'cancel' ? answer : { folder: placeOf(path).path || '/', saveAs: placeOf(path).file };
 }
 
 /**

@@ -10,9 +10,11 @@ import { attempt, toast } from '/kit/toast.js';
 import { post } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { startDownloads } from '/page/browse/start.js';
+import { JoinDialog, syncOf } from '/page/sync/start.js';
+import { folderLink } from '/page/sync/state.js';
 import { ActionButton } from '/page/widgets.js';
 
-/** @import { Message, OfferNotice } from '/page/agent/types.js' */
+/** @import { Invitation, Message, OfferNotice } from '/page/agent/types.js' */
 
 /**
  * A peer, or everyone. The key is the name in lower case.
@@ -110,13 +112,32 @@ function Messages({ contact: { key, messages }, refresh }) {
     <//>`}
     ${messages.map(
       (message) => html`<div key=${message.id} class=${`message ${message.from === agent.status.name ? 'is-own' : ''}`}>
-        ${message.offer ? html`<${SharedFile} offer=${message.offer} isOwn=${message.from === agent.status.name} />` : html`<p dir="auto">${message.text}</p>`}
+        <${MessageBody} message=${message} isOwn=${message.from === agent.status.name} />
         <small>
           ${message.from} · <time>${moment(message.sentAt)}</time>${message.isPrivate && html` · <${Icon} name="lock" /> private`}
         </small>
       </div>`,
     )}
   </div>`;
+}
+
+/** @param {{message: Message, isOwn: boolean}} props */
+function MessageBody({ message: { offer, invitation, text }, isOwn }) {
+  if (offer) return html`<${SharedFile} offer=${offer} isOwn=${isOwn} />`;
+  return invitation ? html`<${SharedFolder} invitation=${invitation} />` : html`<p dir="auto">${text}</p>`;
+}
+
+/** @param {{invitation: Invitation}} props */
+function SharedFolder({ invitation }) {
+  const sync = syncOf(invitation, useAgent().watches);
+  const [isJoining, setJoining] = useState(false);
+  return html`
+    <p>Shared a folder: <b><bdi>${invitation.artifact.split('/')[1]}</bdi></b></p>
+    <div class="toolbar">
+      ${sync ? html`<a href=${folderLink(sync)}>Synced here</a>` : html`<button type="button" class="primary small" onClick=${() => setJoining(true)}>Accept</button>`}
+    </div>
+    ${isJoining && html`<${JoinDialog} invitation=${invitation} onClose=${() => setJoining(false)} />`}
+  `;
 }
 
 /** @param {{offer: OfferNotice, isOwn: boolean}} props */

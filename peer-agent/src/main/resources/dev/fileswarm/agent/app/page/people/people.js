@@ -103,7 +103,7 @@ function ContactLink({ contact, isOpen }) {
  * @param {string} [opened] a peer that is listed even if nothing is known of it
  * @returns {Contact[]}
  */
-function contactsOf({ online, privateLinks, blocks, messages, offers }, self, opened) {
+function contactsOf({ online, privateLinks, blocks, messages, offers, invitations }, self, opened) {
   /** @type {Map<string, Contact>} */
   const contacts = new Map();
 
@@ -117,7 +117,7 @@ function contactsOf({ online, privateLinks, blocks, messages, offers }, self, op
   for (const name of online) contact(name).isOnline = true;
   for (const { peer } of privateLinks) contact(peer).hasPrivateLink = true;
   for (const { name } of blocks) contact(name).isBlocked = true;
-  for (const message of messages) contact(message.conversation).messages.push({ ...message, offer: offers[message.id] });
+  for (const message of messages) contact(message.conversation).messages.push({ ...message, offer: offers[message.id], invitation: invitations[message.id] });
   if (opened) contact(opened);
   const everyone = { ...contact(EVERYONE), name: 'Everyone' };
   contacts.delete(EVERYONE);

@@ -1,4 +1,4 @@
-// The table of pushed and downloaded folders, with the state of each.
+// The table of synced, pushed and downloaded folders: one row for each, with its path and its state.
 
 import { count } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
@@ -12,18 +12,24 @@ import { Table } from '/kit/table.js';
 import { get } from '/page/agent/api.js';
 import { useAgent } from '/page/agent/state.js';
 import { ShareButtons } from '/page/browse/share.js';
-import { isRoot } from '/page/sharing/publish.js';
+import { isRoot, targetOf } from '/page/sharing/publish.js';
 import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
+import { useConflicts } from '/page/sync/folder.js';
+import { WatchState, folderLink } from '/page/sync/state.js';
 import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
-/** @import { Served, ServedFolder, WorkingCopy } from '/page/agent/types.js' */
+/** @import { Served, ServedFolder, Watch, WorkingCopy } from '/page/agent/types.js' */
 /** @import { StopSharing } from '/page/sharing/stop.js' */
+
+/** @typedef {ServedFolder & {watch?: Watch, conflicts: number}} Row */
 
 const INTERVAL_MILLIS = 10_000;
 
 /** @param {{copies: Served[], query: string, reload: () => void, stopSharing: StopSharing}} props */
 export function Folders({ copies, query, reload, stopSharing }) {
-  const self = useAgent().status.name.toLowerCase();
+  const { status, watches } = useAgent();
+  const self = status.name.toLowerCase();
+  const conflicts = useConflicts();
   const { folders, error, refresh } = useFolders(copies);
   const [dialog, setDialog] = useState(/** @type {?{type: typeof PushAgainDialog, copy: ?WorkingCopy}} */ (null));
   if (!folders) return html`<${Pending} what="the folders" error=${error} />`;
@@ -35,25 +41,28 @@ export function Folders({ copies, query, reload, stopSharing }) {
   }
 
   /**
-   * @param {ServedFolder} folder
+   * @param {Row} folder
    * @param {boolean} isNarrow
    */
   function actions(folder, isNarrow) {
-    const { name, workingCopy: copy, writers } = folder;
+    const { name, workingCopy: copy, writers, watch } = folder;
     const reference = referenceOf(folder);
     const versions = folder.versions.map((number) => `${folder.artifact}:v${number}`);
     const mayPush = writers?.some((writer) => writer.toLowerCase() === self) ?? true;
     const isOwn = (/** @type {Served} */ item) => folder.copies.some(({ reference, path }) => reference === item.name && path === item.path);
+    // A watch that has stopped may serve nothing, as after an unmount.
+    const served = folder.copies.length > 0 ? copies.filter(isOwn) : [{ origin: /** @type {const} */ ('pushed'), isTree: true, name, path: folder.path }];
+    const takesTurns = copy && !watch?.sync;
     /** @type {(label: string, icon: string, type: typeof PushAgainDialog) => unknown} */
     const button = (label, icon, type) =>
       html`<button type="button" class=${isNarrow ? 'quiet small' : 'small'} aria-label=${`${label} ${name}`} title=${label} onClick=${() => setDialog({ type, copy })}>
         ${isNarrow ? html`<${Icon} name=${icon} />` : label}
       </button>`;
     return html`
-      ${copy && mayPush && isRoot(copy) && button('Push again', 'upload', PushAgainDialog)} ${copy && button('Update', 'download', UpdateDialog)}
+      ${takesTurns && mayPush && isRoot(copy) && button('Push again', 'upload', PushAgainDialog)} ${takesTurns && button('Update', 'download', UpdateDialog)}
       ${copy && !isNarrow && html`<a class="button small" href=${linkTo(folder)} aria-label=${`History of ${name}`}>History</a>`}
       ${!isNarrow && reference && html`<${ShareButtons} item=${{ name, reference, paths: [] }} compact />`}
-      <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${name}`} action=${() => stopSharing(copies.filter(isOwn), versions)} />
+      <${ActionButton} kind="quiet small" icon="close" label=${`Stop sharing ${name}`} action=${() => stopSharing(served, versions)} />
     `;
   }
 
@@ -62,9 +71,9 @@ export function Folders({ copies, query, reload, stopSharing }) {
     <${Card} title="Folders" actions=${html`<${ActionButton} kind="small" icon="refresh" action=${refresh}>Check now<//>`} flush>
       <${Table}
         label="Shared folders"
-        rows=${folders.filter((folder) => matches(`${folder.name} ${folder.path}`))}
+        rows=${rowsOf(folders, watches, conflicts).filter((folder) => matches(`${folder.name} ${folder.path}`))}
         rowKey=${keyOf}
-        columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: '22rem', actions: true, render: actions }]}
+        columns=${[...COLUMNS, { key: 'actions', label: 'Actions', width: '21rem', actions: true, render: actions }]}
         empty=${html`<${Empty} icon="search" title="No matching folders">Try fewer words.<//>`}
       />
     <//>
@@ -98,19 +107,41 @@ function useFolders(copies) {
   return { folders, error: listed.error, refresh };
 }
 
-/** @type {import('/kit/table.js').Column<ServedFolder>[]} */
+/**
+ * @param {ServedFolder[]} folders
+ * @param {Watch[]} watches
+ * @param {Record<string, string[]>} conflicts
+ * @returns {Row[]}
+ */
+function rowsOf(folders, watches, conflicts) {
+  const unserved = watches.filter((watch) => !folders.some((folder) => keyOf(folder) === keyOf(watch))).map(unservedFolder);
+  return [...folders, ...unserved].map((folder) => {
+    const watch = watches.find((candidate) => keyOf(candidate) === keyOf(folder));
+    return { ...folder, watch, name: watch ? targetOf(watch) : folder.name, conflicts: (watch?.conflicts ?? conflicts[folder.path] ?? []).length };
+  });
+}
+
+/**
+ * @param {Watch} watch
+ * @returns {ServedFolder}
+ */
+function unservedFolder({ artifact, path, version }) {
+  const unknown = { workingCopy: null, isPrivate: null, readers: null, writers: null, edited: null, tagVersion: null, hasNewer: null };
+  return { name: artifact, artifact, path, copies: [], versions: [version], isPart: false, ...unknown };
+}
+
+/** @type {import('/kit/table.js').Column<Row>[]} */
 const COLUMNS = [
   {
     key: 'name',
     label: 'Name',
-    width: '4fr',
+    width: '3fr',
     sort: (folder) => folder.name,
-    render: (folder) => html`<${Name} icon=${folder.isPrivate ? 'lock' : 'package'} text=${folder.name} to=${linkTo(folder)} />`,
+    render: (folder) => html`<${Name} icon=${folder.isPrivate ? 'lock' : 'folder'} text=${folder.name} to=${folder.watch?.sync ? folderLink(folder) : linkTo(folder)} />`,
   },
-  { key: 'readers', label: 'Readers', width: '2fr', sort: readersOf, render: readersOf },
-  { key: 'edited', label: 'Edited', width: '5.5rem', sort: (folder) => folder.edited ?? -1, render: editsOf },
-  { key: 'newer', label: 'Newer', width: '5.5rem', sort: (folder) => Number(folder.hasNewer), render: newerOf },
-  { key: 'path', label: 'Path', width: '3fr', from: 1000, sort: (folder) => folder.path, render: ({ path }) => html`<bdi class="muted" title=${path}>${path}</bdi>` },
+  { key: 'state', label: 'State', width: '13.5rem', render: stateOf },
+  { key: 'path', label: 'Path', width: '4fr', sort: (folder) => folder.path, render: ({ path }) => html`<bdi class="muted" title=${path}>${path}</bdi>` },
+  { key: 'readers', label: 'People', width: '2fr', from: 1000, sort: readersOf, render: readersOf },
 ];
 
 /** @param {ServedFolder} folder */
@@ -124,26 +155,17 @@ function readersOf({ isPrivate, readers }) {
   return isPrivate ? (readers?.join(', ') ?? 'Private') : 'Public';
 }
 
-/**
- * @param {ServedFolder} folder
- * @param {boolean} isNarrow
- */
-function editsOf({ edited }, isNarrow) {
-  if (isNarrow) return `${edited ?? '?'} edited`;
-  return edited === null ? 'Unknown' : count(edited, 'file');
+/** @param {Row} folder */
+function stateOf(folder) {
+  const { watch, conflicts, edited, hasNewer, tagVersion } = folder;
+  const conflictBadge = conflicts > 0 && html` <a class="badge-link" href=${folderLink(folder)}><${Badge} tone="warning">${count(conflicts, 'conflict')}<//></a>`;
+  if (watch) return html`<${WatchState} watch=${watch} />${conflictBadge}`;
+  if (hasNewer) return html`<${Badge} tone="accent">v${tagVersion} is newer<//>${edited ? ` ${edited} edited` : ''}${conflictBadge}`;
+  if (edited) return html`${count(edited, 'file')} edited${conflictBadge}`;
+  return html`${hasNewer === null ? 'Unknown' : 'Newest version'}${conflictBadge}`;
 }
 
-/**
- * @param {ServedFolder} folder
- * @param {boolean} isNarrow
- */
-function newerOf({ hasNewer, tagVersion }, isNarrow) {
-  if (hasNewer) return html`<${Badge} tone="accent">v${tagVersion}<//>`;
-  if (hasNewer === null) return 'Unknown';
-  return isNarrow ? 'Newest' : 'No';
-}
-
-/** @param {ServedFolder} folder */
+/** @param {{artifact: string, path: string}} folder */
 function keyOf({ artifact, path }) {
   return `${artifact} ${path}`;
 }

@@ -123,7 +123,7 @@ export function UpdateButton({ copy, onUpdate }) {
   /** @type {Tag[] | undefined} */
   const tags = usePoll((signal) => post('artifact', copy.artifact, { signal }), Infinity).data?.tags;
   const isBehind = tags?.some((tag) => tag.name === copy.tag && copy.parts.some((part) => part.version < tag.version));
-  return isBehind && html`<button type="button" onClick=${() => onUpdate(copy)}>Update</button>`;
+  return isBehind && html`<button type="button" class="primary" onClick=${() => onUpdate(copy)}>Update</button>`;
 }
 
 /**

@@ -18,14 +18,15 @@ import { RequestFilesDialog } from '/page/links/create.js';
 import { Links } from '/page/links/list.js';
 import { Folders } from '/page/sharing/folders.js';
 import { OfferDialog } from '/page/sharing/offer.js';
-import { PushDialog } from '/page/sharing/publish.js';
+import { PushDialog, targetOf } from '/page/sharing/publish.js';
 import { chooseWithdrawn } from '/page/sharing/stop.js';
 import { Subscriptions } from '/page/sharing/subscriptions.js';
-import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
-import { Watches } from '/page/sharing/watches.js';
+import { UpdateDialog } from '/page/sharing/turns.js';
+import { ShareFolderButton } from '/page/sync/start.js';
+import { WatchProblem } from '/page/sync/state.js';
 import { ActionButton, Pending, matcher } from '/page/widgets.js';
 
-/** @import { Served, Watch, WorkingCopy } from '/page/agent/types.js' */
+/** @import { Served, WorkingCopy } from '/page/agent/types.js' */
 /** @import { StopSharing } from '/page/sharing/stop.js' */
 
 /** @type {Record<string, {label: string, tone: string}>} */
@@ -49,13 +50,13 @@ export function SharingView({ tab }) {
     reload();
   }
   const update = (/** @type {WorkingCopy} */ copy) => setDialog({ type: UpdateDialog, copy });
-  const push = (/** @type {WorkingCopy} */ copy) => setDialog({ type: PushAgainDialog, copy });
-  const shared = data ? html`<${Shared} items=${data} reload=${reload} onPush=${push} />` : html`<${Pending} what="the shared files" error=${error} />`;
+  const shared = data ? html`<${Shared} items=${data} reload=${reload} />` : html`<${Pending} what="the shared files" error=${error} />`;
   return html`
     <${ViewHeader} title="Sharing" subtitle=${totals}>
       <button type="button" onClick=${() => setDialog({ type: RequestFilesDialog })}><${Icon} name="link" />Request files</button>
       <button type="button" onClick=${() => setDialog({ type: OfferDialog })}><${Icon} name="file" />Offer files</button>
-      <button type="button" class="primary" onClick=${() => setDialog({ type: PushDialog })}><${Icon} name="package" />Push a folder</button>
+      <button type="button" onClick=${() => setDialog({ type: PushDialog })}><${Icon} name="package" />Push a folder</button>
+      <${ShareFolderButton} />
     <//>
     <${Tabs} label="Sharing" items=${tabs} />
     ${showsSubscriptions ? html`<${Subscriptions} />` : shared}
@@ -79,12 +80,13 @@ function totalsOf(items) {
   return `This machine serves ${parts.filter(Boolean).join(', and ')}`;
 }
 
-/** @param {{items: Served[], reload: () => void, onPush: (copy: WorkingCopy) => void}} props */
-function Shared({ items, reload, onPush }) {
-  const { hasGateway, gatewayCacheBytes, watches } = useAgent();
+/** @param {{items: Served[], reload: () => void}} props */
+function Shared({ items, reload }) {
+  const { gatewayCacheBytes, watches } = useAgent();
   const query = useRoute().params.get('q') ?? '';
   const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
   const copies = useMemo(() => items.filter((item) => item.isTree), [items]);
+  const hasFolders = copies.length + watches.length > 0;
   const rows = useMemo(() => {
     const matches = matcher(query);
     return items.filter((item) => !item.isTree && matches(`${item.name} ${item.path}`));
@@ -103,26 +105,17 @@ function Shared({ items, reload, onPush }) {
     reload();
   }
 
-  /**
-   * A held watch may serve nothing, as after an unmount.
-   *
-   * @param {Watch} watch
-   */
-  function stopWatch({ artifact, path }) {
-    const served = copies.filter((copy) => copy.origin === 'pushed' && copy.path === path);
-    return stopSharing(served.length > 0 ? served : [{ origin: 'pushed', isTree: true, name: artifact, path }]);
-  }
   const columns = useMemo(() => columnsFor(stopSharing), [items]);
 
   return html`
-    ${hasGateway && html`<${Notice}>The gateway's cache uses ${size(gatewayCacheBytes)}. Machines download from it too.<//>`}
-    <${Watches} onPush=${onPush} onStop=${stopWatch} />
+    ${gatewayCacheBytes > 0 && html`<${Notice}>The gateway's cache uses ${size(gatewayCacheBytes)}. Machines download from it too.<//>`}
+    ${watches.map((watch) => html`<${WatchProblem} key=${targetOf(watch)} watch=${watch} />`)}
     <div class="toolbar">
       <${SearchField} label="Search shared files" value=${query} onSearch=${(/** @type {string} */ q) => setParams({ q })} />
       ${chosen.length > 0 && html`<${ActionButton} icon="close" action=${() => stopSharing(chosen)}>Stop sharing ${chosen.length} selected<//>`}
     </div>
-    ${copies.length > 0 && html`<${Folders} copies=${copies} query=${query} reload=${reload} stopSharing=${stopSharing} />`}
-    ${(rows.length > 0 || copies.length === 0) &&
+    ${hasFolders && html`<${Folders} copies=${copies} query=${query} reload=${reload} stopSharing=${stopSharing} />`}
+    ${(rows.length > 0 || !hasFolders) &&
     html`<${Card} title="Files" flush>
       <${Table}
         label="Shared files"
@@ -136,7 +129,7 @@ function Shared({ items, reload, onPush }) {
         empty=${query
           ? html`<${Empty} icon="search" title="No matches">Try fewer words.<//>`
           : html`<${Empty} icon="share" title=${gatewayCacheBytes > 0 ? 'Only the cache is shared' : 'This machine shares nothing yet'}>
-              Push a folder to publish it with versions, or offer single files. What you download is shared too.
+              Share a folder to work on it together, push one to publish its versions, or offer single files. What you download is shared too.
             <//>`}
       />
     <//>`}

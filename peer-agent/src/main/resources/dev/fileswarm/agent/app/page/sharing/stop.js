@@ -67,6 +67,7 @@ function consequences(withdrawn, all, watches) {
     withdrawn.length <= MAX_NAMED && `Machines will no longer get ${withdrawn.map((item) => item.name).join(', ')} from this machine.`,
     below.length > 0 && `This includes ${count(below.length, 'other item')} in the same folder.`,
     ended.length > 0 && `${ended.map((watch) => watch.artifact).join(', ')} will no longer be kept current.`,
+    ended.some((watch) => watch.sync === 'writer' && watch.state !== 'current') && 'Some of your changes may not have reached the others yet.',
     'Your own files stay on disk.',
   ];
   return sentences.filter(Boolean).join(' ');

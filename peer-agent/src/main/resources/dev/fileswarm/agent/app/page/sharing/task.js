@@ -13,7 +13,8 @@ import { Refusal, post, sentence } from '/page/agent/api.js';
 const MAX_WARNINGS = 20;
 
 /**
- * Closing the dialog cancels the call. A call that stops at concerns is repeated once the user accepts them.
+ * Closing the dialog cancels the call. A call that stops at concerns is repeated once the user accepts them. That takes the
+ * button itself: Enter in a field never does it.
  *
  * @param {object} props
  * @param {string} props.title
@@ -85,10 +86,11 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
   const actions = html`
     <button type="button" class=${isDone ? 'primary' : ''} onClick=${onClose}>${isDone ? 'Done' : 'Cancel'}</button>
     ${step?.danger && instead}
-    ${step && html`<button class=${step.danger ? 'primary danger' : 'primary'}>${step.label}</button>`}
+    ${step?.danger && html`<button type="button" class="danger" onClick=${(/** @type {any} */ event) => step.run(new FormData(event.target.form))}>${step.label}</button>`}
+    ${step && !step.danger && html`<button class="primary">${step.label}</button>`}
   `;
   const verb = progress.type === 'progress' ? 'Downloading' : 'Hashing';
-  return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${step?.run} actions=${actions}>
+  return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${step?.danger ? undefined : step?.run} actions=${actions}>
     ${ending ??
     html`
       <${Progress} value=${progress.totalBytes && progress.bytes / progress.totalBytes} label=${verb} tone="info" />

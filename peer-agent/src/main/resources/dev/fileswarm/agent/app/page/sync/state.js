@@ -1,0 +1,59 @@
+// The state of a synced or watched folder in plain words, and what to do when it waits or has stopped.
+
+import { html, useState } from '/kit/preact.js';
+import { href } from '/kit/router.js';
+import { Badge, Notice } from '/kit/status.js';
+import { post, sentence } from '/page/agent/api.js';
+import { targetOf } from '/page/sharing/publish.js';
+import { PushAgainDialog, UpdateDialog } from '/page/sharing/turns.js';
+import { ActionButton } from '/page/widgets.js';
+
+/** @import { Watch, WorkingCopy } from '/page/agent/types.js' */
+
+const TONES = { current: 'success', pending: 'info', waiting: 'info', held: 'warning' };
+
+/** @param {{watch: Watch}} props */
+export function WatchState({ watch }) {
+  return html`<${Badge} tone=${toneOf(watch)}>${watch.activity.replace(/^./, (letter) => letter.toUpperCase())}<//>`;
+}
+
+/** @param {Watch} watch */
+function toneOf({ state, activity }) {
+  return activity === 'behind' ? 'accent' : TONES[state];
+}
+
+/**
+ * The view of one folder on this machine.
+ *
+ * @param {{artifact: string, path: string}} folder
+ */
+export function folderLink({ artifact, path }) {
+  return href(['sharing', 'folder'], { artifact, path });
+}
+
+/**
+ * Review leads to the update if the folder lacks a version, since a push would drop that version's changes.
+ *
+ * @param {{watch: Watch}} props
+ */
+export function WatchProblem({ watch }) {
+  const { path, artifact, tag, state, activity, problem, advice, polling, behind } = watch;
+  const [dialog, setDialog] = useState(/** @type {?{type: Function, copy: WorkingCopy}} */ (null));
+  async function review() {
+    /** @type {WorkingCopy[]} */
+    const copies = await post('folders/at', path);
+    const copy = copies.find((candidate) => candidate.artifact === artifact);
+    if (!copy) throw new Error(`${path} is missing or was replaced. Bring it back, or share it again.`);
+    setDialog({ type: behind === null ? PushAgainDialog : UpdateDialog, copy: { ...copy, tag } });
+  }
+  const canReview = state === 'held' || (!watch.sync && state === 'waiting');
+  const title = `${targetOf(watch)} ${activity === 'stopped' ? 'has stopped' : `is ${activity}`}`;
+  return html`
+    ${problem &&
+    html`<${Notice} tone=${toneOf(watch)} title=${title} actions=${canReview && html`<${ActionButton} action=${review}>Review<//>`}>
+      <p class="wrap">${sentence([problem, advice].filter(Boolean).join('; ')).replace(/\.$/, '')}</p>
+    <//>`}
+    ${polling && html`<${Notice} title=${`${targetOf(watch)} is scanned at intervals`}><p class="wrap">${polling}</p><//>`}
+    ${dialog && html`<${dialog.type} copy=${dialog.copy} onUpdate=${() => setDialog({ ...dialog, type: UpdateDialog })} onClose=${() => setDialog(null)} />`}
+  `;
+}

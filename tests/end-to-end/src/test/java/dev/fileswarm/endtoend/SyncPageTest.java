@@ -1,0 +1,150 @@
+package dev.fileswarm.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Sara shares a folder on her page, and Sam accepts it on his. */
+@Tag("slow")
+class SyncPageTest {
+    private static final String ROW = "[role=row]";
+    private static final String DRAFT = "<b>draft.md";
+
+    @TempDir
+    Path folder;
+
+    private Network network;
+    private Browser browser;
+    private Fileswarm sara;
+    private Fileswarm sam;
+    private Path saras;
+    private Path sams;
+
+    @Test
+    void two_people_share_a_folder_and_settle_a_conflict_on_their_pages() throws IOException {
+        Browser.require();
+        try (Network own = Network.start(folder);
+                Browser started = Browser.start(folder.resolve("browser"))) {
+            network = own;
+            browser = started;
+            network.peers("sara", "sam");
+            sara = network.home("sara");
+            sam = network.home("sam");
+            saras = network.folder("paper");
+            Files.writeString(saras.resolve(DRAFT), "first");
+
+            share();
+            accept();
+            settleConflict();
+            updateOvertakenWatch();
+            assertThat(browser.consoleErrors()).isEmpty();
+        }
+    }
+
+    private void openPageOf(Fileswarm machine) {
+        browser.open(machine.run("page", "--no-browser").expect(0).out().strip());
+    }
+
+    private void pick(Path path) {
+        browser.await("dialog input[aria-label=Folder]")
+                .sendKeys(Keys.chord(Keys.CONTROL, "a"), path.toString(), Keys.ENTER);
+    }
+
+    private static void awaitText(Path file, String text) {
+        await().atMost(Fileswarm.TIMEOUT).untilAsserted(() -> assertThat(file).hasContent(text));
+    }
+
+    private void share() throws IOException {
+        openPageOf(sara);
+        browser.click("button", "Share a folder");
+        pick(saras);
+        browser.click("dialog button", "Choose this folder");
+        browser.click("dialog label", "sam");
+        browser.assertPresentable("agent-share-folder");
+        browser.click("dialog button", "Share");
+        browser.await("dialog", "Syncing sara/paper");
+        browser.confirm("Done");
+    }
+
+    private void accept() throws IOException {
+        Path parent = network.folder("sams");
+        sams = parent.resolve("ours");
+        openPageOf(sam);
+        browser.await(".notice", "sara has shared the folder paper with you");
+        browser.assertPresentable("agent-invitation");
+        browser.click(".notice button", "Accept");
+        browser.click("dialog button", "Choose another folder");
+        pick(parent);
+        browser.await("dialog", "No subfolders");
+        browser.click("dialog button", "New folder");
+        browser.await("dialog input[placeholder=Name]").sendKeys("ours");
+        browser.click("dialog button", "Create");
+        await().until(() -> sams.toString()
+                .equals(browser.await("dialog input[aria-label=Folder]").getDomProperty("value")));
+        Files.writeString(sams.resolve("notes.txt"), "Sam's");
+        browser.click("dialog button", "Use this folder");
+        browser.click("dialog button", "Start syncing");
+        browser.await("dialog", "Merging fetches 1 file, sends 1 of yours");
+        browser.click("dialog button", "Merge");
+        browser.confirm("Done");
+        browser.awaitGone(".notice", "has shared");
+        awaitText(saras.resolve("notes.txt"), "Sam's");
+
+        browser.click("nav a", "Sharing");
+        assertThat(browser.await(ROW, "Up to date").getText()).contains("sara/paper", sams.toString());
+        assertThat(browser.texts(ROW))
+                .filteredOn(row -> row.contains("sara/paper"))
+                .hasSize(1);
+    }
+
+    private void settleConflict() throws IOException {
+        sara.run("stop").expect(0);
+        Files.writeString(saras.resolve(DRAFT), "by Sara");
+        Files.writeString(sams.resolve(DRAFT), "by Sam");
+        await().atMost(Fileswarm.TIMEOUT).until(() -> sam.run("status").err().contains("up to date (v3)"));
+        network.peer("sara");
+
+        browser.await(ROW, "1 conflict");
+        browser.assertPresentable("agent-synced-row");
+        browser.click(ROW + " a", "sara/paper");
+        assertThat(browser.await("main", "sara added").getText()).contains("sam changed " + DRAFT);
+        browser.assertPresentable("agent-synced-folder");
+        browser.click("button", "Compare");
+        assertThat(browser.await("dialog", "Theirs, from sara").getText()).contains("by Sam", "by Sara");
+        browser.assertPresentable("agent-conflict");
+        browser.confirm("Keep theirs");
+
+        awaitText(saras.resolve(DRAFT), "by Sara");
+        browser.awaitGone("main", "Compare");
+    }
+
+    /** People who take turns: Review leads to the update, and so does Download. */
+    private void updateOvertakenWatch() throws IOException {
+        Path lab = network.file("lab/a.txt", 100, 1).getParent();
+        Path copy = folder.resolve("saras-lab");
+        sam.run("push", lab.toString(), "--watch").expect(0);
+        sam.run("writers", "lab", "add", "sara").expect(0);
+        sara.run("get", "sam/lab", "-o", copy.toString()).expect(0);
+        Files.writeString(copy.resolve("b.txt"), "by Sara");
+        sara.run("push", copy.toString(), "sam/lab").expect(0);
+
+        browser.click("nav a", "Sharing");
+        browser.await(".notice", "sam/lab is behind");
+        browser.click(".notice button", "Review");
+        browser.await("dialog", "What will change");
+        browser.confirm("Cancel");
+
+        browser.open(browser.url().replaceFirst("#.*", "#/browse/sam/lab"));
+        browser.click("button", "Download v2");
+        browser.await("dialog", "You have lab in " + lab);
+        browser.confirm("Update");
+        awaitText(lab.resolve("b.txt"), "by Sara");
+    }
+}
