@@ -21,7 +21,7 @@ record PageStep(String machine, String command, String output) {
 
     /** Reads a page's steps. The machines get a prefix, because test classes share a tracker. */
     static List<PageStep> parse(String page, String namePrefix) {
-        return STEP.matcher(page.replaceAll("\\b(anna|ben|vault)\\b", namePrefix + "$1"))
+        return STEP.matcher(page.replaceAll("\\b(anna|ben|carl|vault)\\b", namePrefix + "$1"))
                 .results()
                 .map(step -> new PageStep(step.group(1), step.group(2), step.group(3)))
                 .toList();
