@@ -1,4 +1,4 @@
-# Runs the README's test command on Linux and macOS. .ci/run has the slow tests and the linters.
+# Runs the README's test command on Linux and macOS, and the demo on Windows. .ci/run has the slow tests and the linters.
 name: Test
 
 on:
@@ -31,4 +31,31 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ matrix.os }}
+          path: "**/target/*-reports/"
+
+  # Many tests need sh, links or modes, and the end-to-end tests start the launcher for sh.
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: cmd
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn --batch-mode --no-transfer-progress package -DskipTests
+      - run: .\fileswarm.cmd demo --once
+      - run: >-
+          mvn --batch-mode --no-transfer-progress --projects protocol,tracker-service,peer-agent test
+          "-Dtest=**/protocol/**/*Test,**/platform/**/*Test" -Dgroups=!slow
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-windows
           path: "**/target/*-reports/"
