@@ -299,6 +299,7 @@ class WindowsTest(unittest.TestCase):
         self.ben.run("get", "ann/copy", "-o", WORK / "copy of 日本")
         self.assertEqual(contents(self.linux / "japan"), contents(WORK / "copy of 日本"))
         self.ben.run("verify", WORK / "copy of 日本", "ann/copy")
+        self.ben.run("withdraw", "ann/copy:v1")
 
     def link_to_unpushed(self) -> str:
         write(WORK, {"src/a b": ""})

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.platform;
 import com.sun.security.auth.module.NTSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,13 +74,17 @@ final class WindowsFileAccess implements FileAccess {
 
     @Override
     public void keepPrivate(Path path) throws IOException {
-        if (hasLists(path)) listOf(path).setAcl(ownerOnly(Files.isDirectory(path)));
+        try {
+            listOf(path).setAcl(ownerOnly(Files.isDirectory(path)));
+        } catch (FileSystemException e) {
+            // FAT has no lists. A data folder there is refused.
+        }
     }
 
     /** Those who can change the user's profile, such as the system and the administrators, do not count. Their names vary by language. */
     @Override
     public boolean isWritableByOthers(Path path) throws IOException {
-        if (!hasLists(path)) return true;
+        if (listOf(path).getAcl().isEmpty()) return true; // how the JDK shows a missing list
         Set<UserPrincipal> others = writersOf(path);
         others.remove(user);
         others.removeAll(writersOf(Path.of(System.getProperty("user.home"))));
@@ -93,10 +98,6 @@ final class WindowsFileAccess implements FileAccess {
                         && !Collections.disjoint(entry.permissions(), CHANGING))
                 .map(AclEntry::principal)
                 .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    private static boolean hasLists(Path path) throws IOException {
-        return Files.getFileStore(path).supportsFileAttributeView(AclFileAttributeView.class);
     }
 
     private static AclFileAttributeView listOf(Path path) {

@@ -18,8 +18,12 @@ public final class ShellWord {
     private ShellWord() {}
 
     public static String of(Object value) {
+        return IS_FOR_WINDOWS ? forWindows(value.toString()) : forPosix(value);
+    }
+
+    /** For text that other machines parse, which must not depend on this system. */
+    public static String forPosix(Object value) {
         String word = value.toString();
-        if (IS_FOR_WINDOWS) return forWindows(word);
         return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 

@@ -128,7 +128,7 @@ public record Surroundings(
     /** What holds a separator is a path; the agent does not know this command's folder. */
     public String absoluteIfPath(String file) {
         return PathNames.current().withSlashes(file).contains("/")
-                ? resolve(Path.of(file)).toString()
+                ? resolve(PathNames.current().parse(file)).toString()
                 : file;
     }
 

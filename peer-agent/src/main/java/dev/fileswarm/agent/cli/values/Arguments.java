@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.values;
 
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ public final class Arguments {
 
     public static Path path(String text) {
         try {
-            if (!text.isEmpty()) return Path.of(text);
+            if (!text.isEmpty()) return PathNames.current().parse(text);
         } catch (InvalidPathException e) {
             // said below
         }

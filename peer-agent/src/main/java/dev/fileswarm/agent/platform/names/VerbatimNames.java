@@ -36,4 +36,6 @@ final class VerbatimNames implements PathNames {
     public String withSlashes(String text) {
         return text;
     }
+
+@Override public Path parse(String text) { return Path.of(text); }
 }

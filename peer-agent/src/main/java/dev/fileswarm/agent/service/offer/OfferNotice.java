@@ -8,6 +8,7 @@ import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -43,20 +44,20 @@ public record OfferNotice(ArtifactId artifact, String fileName) {
     }
 
     public Advice message() {
-        return Advice.of(INTRODUCTION).command(getArguments());
+        return Advice.of(INTRODUCTION).command(getArguments(ShellWord::forPosix));
     }
 
     /** The command that downloads the file. */
     public String command() {
-        return Advice.ofCommand(getArguments()).text();
+        return Advice.ofCommand(getArguments(ShellWord::of)).text();
     }
 
-    private String getArguments() {
-        String get = "get " + ShellWord.of(artifact);
+    private String getArguments(Function<Object, String> quoting) {
+        String get = "get " + quoting.apply(artifact);
         if (artifact.name().value().equals(fileName)) return get;
         // A name such as "-" or "--force" must not be read as anything but a path.
         return get + " -o "
-                + ShellWord.of(Character.isLetterOrDigit(fileName.codePointAt(0)) ? fileName : "./" + fileName);
+                + quoting.apply(Character.isLetterOrDigit(fileName.codePointAt(0)) ? fileName : "./" + fileName);
     }
 
     private static String unquote(String word) {

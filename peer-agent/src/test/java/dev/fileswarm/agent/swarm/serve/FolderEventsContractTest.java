@@ -3,6 +3,7 @@ package dev.fileswarm.agent.swarm.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -35,7 +36,9 @@ class FolderEventsContractTest {
     @BeforeEach
     void watch() throws IOException {
         Files.createDirectories(top.resolve("real/in/sub"));
-        in = Files.createSymbolicLink(top.resolve("link"), top.resolve("real")).resolve("in");
+        Path real = top.resolve("real");
+        in = (Ability.SYMBOLIC_LINKS.isAvailable() ? Files.createSymbolicLink(top.resolve("link"), real) : real)
+                .resolve("in");
         Files.writeString(in.resolve("sub/old"), "text");
         events = FolderEvents.start(platform, in, path -> FolderScan.isHidden(in, path), touched::add, failures::add);
         // FSEvents starts on a thread of its own.

@@ -67,7 +67,7 @@ record GuestLinkTarget(Invocation invocation, String text) {
     }
 
     private Path localPath() {
-        return invocation.surroundings().resolve(Path.of(text));
+        return invocation.surroundings().resolve(PathNames.current().parse(text));
     }
 
     private String ofLocalPath(TreesService trees, boolean follows) throws AgentException, IOException {

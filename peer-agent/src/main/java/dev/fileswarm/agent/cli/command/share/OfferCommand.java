@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
@@ -137,7 +138,7 @@ public final class OfferCommand extends Command {
         boolean isMeantForFiles = chunks != null || chunkSize != null || sha1;
         List<String> toOffer = new ArrayList<>();
         for (String text : paths) {
-            Path path = Path.of(text);
+            Path path = PathNames.current().parse(text);
             boolean isFolder = Files.isDirectory(path);
             if (isFolder && !isMeantForFiles && folders.prefersPush(path)) {
                 PushRequest request = PushRequest.of(path, PushCommand.target(path, null))

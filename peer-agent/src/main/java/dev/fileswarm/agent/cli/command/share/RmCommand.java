@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
@@ -94,7 +95,7 @@ public final class RmCommand extends Command {
     private static boolean leadsTo(String word, String offered) {
         try {
             return word.equals(offered)
-                    || (Path.of(word).isAbsolute() && Files.isSameFile(Path.of(word), Path.of(offered)));
+                    || (PathNames.current().parse(word).isAbsolute() && Files.isSameFile(PathNames.current().parse(word), Path.of(offered)));
         } catch (IOException | InvalidPathException e) {
             return false;
         }

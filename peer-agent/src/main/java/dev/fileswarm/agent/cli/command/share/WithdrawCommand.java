@@ -247,13 +247,13 @@ public final class WithdrawCommand extends Command {
         return ArtifactLookup.tryParse(word)
                         .filter(reference -> reference.owner() != null)
                         .isPresent()
-                && !Files.isRegularFile(surroundings().resolve(Path.of(word)));
+                && !Files.isRegularFile(surroundings().resolve(PathNames.current().parse(word)));
     }
 
     /** Returns the real path if the word names a local folder or path, since shares are recorded by that. */
     private String meant(String file) {
         try {
-            Path here = surroundings().resolve(Path.of(file));
+            Path here = surroundings().resolve(PathNames.current().parse(file));
             if (!file.isEmpty() && Files.isDirectory(here))
                 return RealPaths.of(here).toString();
             if (PathNames.current().withSlashes(file).contains("/") && Files.isRegularFile(here))

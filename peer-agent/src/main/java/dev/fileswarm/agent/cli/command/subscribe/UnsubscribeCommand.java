@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.DiskSettings;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -54,7 +55,7 @@ public final class UnsubscribeCommand extends Command {
             return subscriptions.unsubscribe(word);
         } catch (AgentException e) {
             if (!e.is(ErrorCode.SUBSCRIPTION_NOT_FOUND) || word.isEmpty()) throw e;
-            Path folder = surroundings().resolve(Path.of(word));
+            Path folder = surroundings().resolve(PathNames.current().parse(word));
             if (!Files.isDirectory(folder)) throw e;
             return subscriptions.unsubscribe(folder.toString());
         }
