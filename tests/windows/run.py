@@ -265,6 +265,7 @@ class WindowsTest(unittest.TestCase):
             wait_until(lambda: "open.txt" in self.ben.run("status"), lambda: self.ben.run("status"))
             self.assertEqual("1", (there / "open.txt").read_text())
         self.await_text(there / "open.txt", "2")
+        self.ben.run("sync", there, "--wait")
         self.assertEqual(["open.txt"], os.listdir(there))
         self.ben.run("withdraw", there)
         self.anna.run("withdraw", here)

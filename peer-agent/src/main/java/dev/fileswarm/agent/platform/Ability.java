@@ -12,6 +12,8 @@ public enum Ability {
     POSIX_NAMES,
     /** Replaces and deletes a file that is open or mapped, and renames its folder. */
     REPLACING_OPEN_FILES,
+    /** Syncs files and folders through the JDK's channels. */
+    CHANNEL_SYNCS,
     /** Has {@code sh}, the standard utilities and signals. */
     POSIX_PROGRAMS,
     /** Keeps a subscribed folder, which takes links, shared locks on folders, and a shell for hooks. */
@@ -46,8 +48,14 @@ public enum Ability {
     /** Installs services with systemd. */
     SYSTEMD;
 
-    static final Set<Ability> OF_POSIX =
-            Set.of(FILE_MODES, SYMBOLIC_LINKS, POSIX_NAMES, REPLACING_OPEN_FILES, POSIX_PROGRAMS, SUBSCRIPTIONS);
+    static final Set<Ability> OF_POSIX = Set.of(
+            FILE_MODES,
+            SYMBOLIC_LINKS,
+            POSIX_NAMES,
+            REPLACING_OPEN_FILES,
+            CHANNEL_SYNCS,
+            POSIX_PROGRAMS,
+            SUBSCRIPTIONS);
 
     public boolean isAvailable() {
         return Platform.current().has(this);

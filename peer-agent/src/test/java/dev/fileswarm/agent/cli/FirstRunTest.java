@@ -2,6 +2,8 @@ package dev.fileswarm.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,6 +65,7 @@ class FirstRunTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void the_command_that_is_advised_can_be_pasted_and_is_for_the_home_that_was_given() throws IOException {
         try (FakeTracker tracker = FakeTracker.start()) {
             CommandLineRunner fileswarm = new CommandLineRunner(folder).with("USER", "anna lee");
@@ -89,6 +92,7 @@ class FirstRunTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_word_of_an_older_program_is_answered_with_what_it_is_here() {
         var ran = new CommandLineRunner(folder).run("whoelse");
 

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.command.CommandGroup;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,6 +143,7 @@ class HelpTest {
             send                       | share a file: fileswarm offer FILE --readers NAME; send text: fileswarm message NAME TEXT
             rsync . to bob             | publish each change: fileswarm push . --watch --readers bob; receive the changes: fileswarm subscribe OWNER/NAME --into DIR
             """)
+    @Needs(Ability.POSIX_PROGRAMS)
     void an_unknown_command_leads_to_one_that_can_be_pasted(String line, String advice) throws IOException {
         Files.createFile(folder.resolve("notes.txt"));
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.values.Seconds;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -234,6 +236,7 @@ class MainTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void global_options_stand_before_or_after_the_command() {
         assertThat(fileswarm.run("--home", "elsewhere", "paths").out()).contains(folder + "/elsewhere/key");
         assertThat(fileswarm.run("paths", "--home", "elsewhere").out()).contains(folder + "/elsewhere/key");
@@ -242,6 +245,7 @@ class MainTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void the_environment_picks_the_home_where_no_option_does() {
         fileswarm.with("FILESWARM_HOME", folder.resolve("variable").toString());
 

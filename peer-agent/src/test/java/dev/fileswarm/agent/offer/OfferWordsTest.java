@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.store.SharedEntry;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +29,7 @@ class OfferWordsTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void finds_a_file_and_what_a_folder_holds_by_their_paths() throws Exception {
         assertThat(offers.find(List.of("/old/film.mkv"))).containsExactly(COPY);
         assertThat(offers.find(List.of("/films"))).containsExactly(FILM, CUT, FETCHED);
@@ -39,11 +42,13 @@ class OfferWordsTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void finds_an_offer_once_that_several_words_mean() throws Exception {
         assertThat(offers.find(List.of("cut.mkv", "/films", "film.mkv"))).containsExactly(CUT, FILM, FETCHED, COPY);
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void finds_a_name_and_a_path_however_their_accents_are_written() throws Exception {
         SharedEntry composed = entry("/data/\u00dcbung.iso", "eeeeeeee", true);
         SharedEntry decomposed = entry("/data/U\u0308bersicht.pdf", "ffffffff", true);

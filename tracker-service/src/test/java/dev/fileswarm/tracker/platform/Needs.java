@@ -17,20 +17,34 @@ import org.junit.platform.commons.support.AnnotationSupport;
 public @interface Needs {
     Ability value();
 
-    /** Only the Linux platform has these. */
+    /** Linux has all of these. */
     enum Ability {
+        /** Stores a file's permission bits, and has symbolic links. */
+        POSIX_FILES,
+
+        /** Has {@code sh}, the standard utilities and signals. */
+        POSIX_PROGRAMS,
+
         /** Reads a process's open files and sockets. */
         PROCESS_DETAILS,
 
         /** Runs the install line, which refuses systems that the tracker has no archive for. */
-        INSTALL_LINE
+        INSTALL_LINE;
+
+        boolean isAvailable() {
+            return switch (Platform.current()) {
+                case LINUX -> true;
+                case POSIX -> this == POSIX_FILES || this == POSIX_PROGRAMS;
+                case WINDOWS -> false;
+            };
+        }
     }
 
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             return AnnotationSupport.findAnnotation(context.getElement(), Needs.class)
-                    .filter(_ -> Platform.current() != Platform.LINUX)
+                    .filter(needs -> !needs.value().isAvailable())
                     .map(needs -> ConditionEvaluationResult.disabled("this platform lacks " + needs.value()))
                     .orElse(ConditionEvaluationResult.enabled("the platform has the ability"));
         }

@@ -57,7 +57,9 @@ record FolderListing(String path, @Nullable String parent, List<Entry> entries) 
         } catch (InvalidPathException e) {
             throw notFound("invalid path: " + e.getReason(), "");
         }
-        throw notFound("\"" + path + "\" is not an absolute path", "start it with " + Path.of("").toAbsolutePath().getRoot());
+        throw notFound(
+                "\"" + path + "\" is not an absolute path",
+                "start it with " + Path.of("").toAbsolutePath().getRoot());
     }
 
     private static Optional<Entry> describe(Path child) {

@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.values;
 
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.platform.names.PathNames;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine.TypeConversionException;

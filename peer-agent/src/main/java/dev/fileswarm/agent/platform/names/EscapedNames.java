@@ -30,8 +30,9 @@ final class EscapedNames implements PathNames {
 
     private static final int RANGE = 0x80;
     private static final Pattern SHORT_NAME = Pattern.compile("(?=[^.]{1,8}(?:\\.|$))[^.]*~[0-9]+(?:\\.[^.]{1,3})?");
-    private static final Pattern NOT_IN_PATHS = Pattern.compile("[\\x01-\\x1f*\"<>|]|(?<!^\\\\\\\\)\\?|(?<!^(?:\\\\\\\\\\?\\\\)?[A-Za-z]):| (?=[\\\\/]|\\z)");
-private static final Pattern ABSOLUTE = Pattern.compile("[A-Za-z]:[\\\\/]|[\\\\/]{2}");
+    private static final Pattern NOT_IN_PATHS = Pattern.compile(
+            "[\\x01-\\x1f*\"<>|]|(?<!^\\\\\\\\)\\?|(?<!^(?:\\\\\\\\\\?\\\\)?[A-Za-z]):| (?=[\\\\/]|\\z)");
+    private static final Pattern ABSOLUTE = Pattern.compile("[A-Za-z]:[\\\\/]|[\\\\/]{2}");
 
     @Override
     public Path locate(Path folder, String treePath) {
@@ -122,10 +123,16 @@ private static final Pattern ABSOLUTE = Pattern.compile("[A-Za-z]:[\\\\/]|[\\\\/
         return Optional.empty();
     }
 
-    @Override public Path parse(String text) {
- return Path.of(NOT_IN_PATHS.matcher(text).replaceAll(found -> String.valueOf((char) (OFFSET + found.group().charAt(0))))); }
+    @Override
+    public Path parse(String text) {
+        return Path.of(NOT_IN_PATHS
+                .matcher(text)
+                .replaceAll(
+                        found -> String.valueOf((char) (OFFSET + found.group().charAt(0)))));
+    }
 
-@Override public boolean isAbsolute(String text) {
+    @Override
+    public boolean isAbsolute(String text) {
         return ABSOLUTE.matcher(text).lookingAt();
     }
 

@@ -37,5 +37,8 @@ final class VerbatimNames implements PathNames {
         return text;
     }
 
-@Override public Path parse(String text) { return Path.of(text); }
+    @Override
+    public Path parse(String text) {
+        return Path.of(text);
+    }
 }

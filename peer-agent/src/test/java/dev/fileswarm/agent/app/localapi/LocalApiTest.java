@@ -3,6 +3,8 @@ package dev.fileswarm.agent.app.localapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -55,6 +57,7 @@ class LocalApiTest {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void only_its_owner_can_read_where_it_is_and_the_file_goes_with_it() throws IOException {
         Path file = HomeFile.AGENT_ADDRESS.in(home);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -64,6 +67,7 @@ class LocalApiTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void what_a_killed_agent_left_leads_nowhere_whoever_has_its_number_now() throws IOException {
         Path left = HomeFile.AGENT_ADDRESS.in(Files.createDirectory(home.resolve("left")));
         Process other = new ProcessBuilder("sleep", "600").start();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.TestIds;
 import dev.fileswarm.agent.base.model.Strategy;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.TreesService;
@@ -158,6 +160,7 @@ class OtherVersionTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void an_agent_of_0_3_0_gets_the_unchanged_calls_and_no_archive() throws Exception {
         List<String> paths = new CopyOnWriteArrayList<>();
         answer = LocalCalls.answer(context -> {
@@ -197,6 +200,7 @@ class OtherVersionTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void an_agent_of_0_5_0_gets_no_startup_check() {
         answer = LocalCalls.answer(_ -> List.of());
         var check = new HealthCheck("./ask", 8, "./loaded");
@@ -209,6 +213,7 @@ class OtherVersionTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void an_agent_of_0_6_0_gets_no_patterns() {
         answer = LocalCalls.answer(_ -> List.of());
         var part = Subscription.of("anna/model", "/srv").selecting(new PathSelection(List.of("a"), List.of()));

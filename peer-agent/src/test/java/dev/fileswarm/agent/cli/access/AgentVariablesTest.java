@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AgentVariablesTest {
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void only_relative_paths_are_rewritten(@TempDir Path folder) {
         Surroundings here = new CommandLineRunner(folder).surroundings();
 

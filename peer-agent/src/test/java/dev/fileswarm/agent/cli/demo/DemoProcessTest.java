@@ -2,6 +2,8 @@ package dev.fileswarm.agent.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Test;
 class DemoProcessTest {
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void it_inherits_how_to_run_java_but_nothing_of_the_users_cluster() {
         Map<String, String> environment = new HashMap<>(Map.of(
                 "PATH",

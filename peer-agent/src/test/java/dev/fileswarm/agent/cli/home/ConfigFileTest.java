@@ -10,6 +10,8 @@ import dev.fileswarm.agent.cli.access.OwnAgent;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.peer.transfer.Compression;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -38,6 +40,7 @@ class ConfigFileTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false", "UTF-16BE,false"})
+    @Needs(Ability.POSIX_NAMES)
     void unicode_encodings_are_read_and_survive_a_change(String charset, boolean hasMark) throws IOException {
         String text = "# café\r\nshared-folder = \"/srv/销售\"\r\n";
         Files.writeString(file, (hasMark ? "\ufeff" : "") + text, Charset.forName(charset));
@@ -122,6 +125,7 @@ class ConfigFileTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void a_linked_file_stays_linked() throws IOException {
         Path dotfile = Files.writeString(folder.resolve("fileswarm.toml"), "# mine\n");
         Files.createSymbolicLink(file, dotfile);

@@ -6,6 +6,8 @@ import dev.fileswarm.agent.app.localapi.LocalApi;
 import dev.fileswarm.agent.app.localapi.StubAgent;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ class HomeTest {
 
     /** As in a container that runs as a user which its image does not know. */
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void an_account_that_the_system_knows_no_folder_of_has_to_name_one() {
         CommandLineRunner nobody = new CommandLineRunner(folder).ofAccountAt("?");
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code config.toml} as a ConfigMap or configuration management provides it. */
+@Needs(Ability.FILE_MODES)
 class ReadOnlyConfigTest {
     @TempDir
     Path folder;

@@ -6,6 +6,8 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.EarlierWording;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,7 @@ class AdviceRendererTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void text_that_looks_like_a_command_stays_text() {
         options.home = Path.of("/h");
 
@@ -31,6 +34,7 @@ class AdviceRendererTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void only_the_commands_for_the_reader_get_options() {
         options.home = Path.of("/h");
         Advice advice = Advice.of("there: ")
@@ -41,6 +45,7 @@ class AdviceRendererTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void the_commands_of_an_earlier_release_are_recognized_by_their_wording() {
         options.home = Path.of("/h");
 
@@ -58,6 +63,7 @@ class AdviceRendererTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_command_is_for_the_home_that_this_one_was_for() {
         options.home = Path.of("/tmp/anna lee");
         options.as = "bob";
@@ -67,6 +73,7 @@ class AdviceRendererTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void another_identity_that_is_named_is_one_of_the_home_that_this_one_was_for() {
         options.home = Path.of("/tmp/anna");
         options.as = "bob";
@@ -91,6 +98,7 @@ class AdviceRendererTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_secret_that_was_given_with_a_tracker_is_not_repeated() {
         options.tracker = "https://a:1#PIN.SECRET,https://b:2#PIN.SECRET";
 

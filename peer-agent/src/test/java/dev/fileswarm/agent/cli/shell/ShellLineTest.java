@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -22,6 +24,7 @@ class ShellLineTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void quotes_and_backslashes_hold_words_together() {
         assertThat(words("get \"my film.mkv\" 'it is' a\\ b \"a \\\"b\\\"\" \"\""))
                 .containsExactly("get", "my film.mkv", "it is", "a b", "a \"b\"", "");
@@ -73,6 +76,7 @@ class ShellLineTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_name_with_blanks_is_completed_within_its_quotes() {
         CompletionParser parser = new CompletionParser();
         var parsed = parser.parse("get \"my fi", 10, org.jline.reader.Parser.ParseContext.COMPLETE);
@@ -93,6 +97,7 @@ class ShellLineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"it's' a", "a\tb'\\1\n", "\u00e4\u202e7", "$HOME *", "''"})
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_printed_word_means_the_same_here_and_in_bash(String word) throws Exception {
         String printed = ShellWord.printable(word);
         Process bash = new ProcessBuilder("bash", "-c", "printf %s " + printed).start();

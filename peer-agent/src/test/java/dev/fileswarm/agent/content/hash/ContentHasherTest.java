@@ -149,6 +149,7 @@ class ContentHasherTest {
 
     @ParameterizedTest
     @EnumSource
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void a_file_that_changes_meanwhile_is_refused(Change change) throws Exception {
         Path file = TestContent.standard(LARGE).writeTo(folder.resolve("large"));
         AtomicReference<Change> next = new AtomicReference<>(change);
@@ -170,6 +171,7 @@ class ContentHasherTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void links_and_folders_are_not_hashed() throws Exception {
         Path file = TestContent.standard(10).writeTo(folder.resolve("file"));
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);

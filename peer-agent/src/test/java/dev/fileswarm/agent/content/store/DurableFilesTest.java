@@ -3,6 +3,8 @@ package dev.fileswarm.agent.content.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ class DurableFilesTest {
     Path folder;
 
     @Test
+    @Needs(Ability.CHANNEL_SYNCS)
     void a_write_syncs_new_folders_then_the_text_and_then_its_name() throws Exception {
         Path file = folder.resolve("a/b/record");
 
@@ -41,6 +44,7 @@ class DurableFilesTest {
     }
 
     @Test
+    @Needs(Ability.CHANNEL_SYNCS)
     void a_rename_and_a_deletion_sync_their_folders() throws Exception {
         Path from = Files.writeString(folder.resolve("from"), "text");
         Path other = Files.createDirectory(folder.resolve("other"));

@@ -31,6 +31,7 @@ class PartFileRefusalsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".part", ".part.map"})
+    @Needs(Ability.SYMBOLIC_LINKS)
     void nothing_is_written_through_a_link(String suffix) throws Exception {
         Path victim = Files.writeString(folder.resolve("victim"), "precious");
         Path link = folder.resolve("." + NAME + "." + content.id().shortForm() + suffix);
@@ -63,6 +64,7 @@ class PartFileRefusalsTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void a_folder_may_be_reached_through_a_link() throws Exception {
         Path real = Files.createDirectory(folder.resolve("real"));
         Path link = Files.createSymbolicLink(folder.resolve("link"), real);
@@ -160,6 +162,7 @@ class PartFileRefusalsTest {
     }
 
     @Test
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void a_file_that_is_deleted_while_it_comes_is_told_as_that_once_what_came_should_be_kept() throws Exception {
         try (PartFile part = complete(folder, NAME)) {
             Files.delete(part.partPath());
@@ -177,6 +180,7 @@ class PartFileRefusalsTest {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void a_process_that_ended_between_the_two_names_is_gone_on_with() throws Exception {
         try (PartFile part = complete(folder, NAME)) {
             Files.createLink(folder.resolve(NAME), part.partPath());

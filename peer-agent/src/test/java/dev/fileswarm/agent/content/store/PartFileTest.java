@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.hash.TestContent;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -228,6 +230,7 @@ class PartFileTest {
     }
 
     @Test
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void the_map_of_a_file_that_is_being_fetched_is_not() throws Exception {
         try (PartFile part = open()) {
             Files.delete(part.partPath());

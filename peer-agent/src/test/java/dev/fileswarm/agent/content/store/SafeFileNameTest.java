@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.hash.TestContent;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ class SafeFileNameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "film (2) final.mkv", "...", "-rf", "naïve 名前 😀", "a..b", "tar.gz."})
+    @Needs(Ability.POSIX_NAMES)
     void ordinary_names_are_used_as_they_are(String name) throws Exception {
         assertThat(SafeFileName.chosen(name)).isEqualTo(name);
     }
@@ -54,6 +57,7 @@ class SafeFileNameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".profile", "...", "photo\u202Egpj.exe", "a\u2066b"})
+    @Needs(Ability.POSIX_NAMES)
     void names_that_hide_or_deceive_are_refused_from_others(String name) throws Exception {
         assertThat(SafeFileName.chosen(name)).isEqualTo(name);
         assertThatThrownBy(() -> SafeFileName.foreign(name))

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.content.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +20,7 @@ class SteadyFileTest {
     private Path folder;
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void a_link_is_not_opened() throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "bytes");
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);
@@ -40,6 +43,7 @@ class SteadyFileTest {
     }
 
     @Test
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void an_open_file_stays_the_one_that_was_opened() throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "bytes");
         try (SteadyFile steady = SteadyFile.openForReading(file)) {

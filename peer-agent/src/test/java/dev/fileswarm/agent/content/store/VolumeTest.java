@@ -3,6 +3,8 @@ package dev.fileswarm.agent.content.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,6 +15,7 @@ class VolumeTest {
     Path folder;
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void a_unix_volume_takes_any_name_and_keeps_no_test_file() throws IOException {
         Volume volume = new Volume(folder);
 

@@ -6,6 +6,8 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.MerkleTree;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,7 @@ class IndexChangesTest {
     Path folder;
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void they_are_the_pairs_that_differ() throws Exception {
         Path source = folder.resolve("source");
         FolderFuzzer.fill(source);

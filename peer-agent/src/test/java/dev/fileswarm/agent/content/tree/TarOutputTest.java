@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.base.model.ByteSpan;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -25,6 +27,7 @@ class TarOutputTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_random_tree_unpacks_to_the_same_folder(long seed) throws Exception {
         String longName = "é".repeat(120);
         TestTree tree = TestTree.random(seed)
@@ -36,6 +39,7 @@ class TarOutputTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_part_is_written_from_its_ranges_alone() throws Exception {
         byte[] large = TestTree.randomBytes(1, 1_500_000);
         TestTree part = new TestTree().folder("b").file("b/1.keep", "one").file("d.keep", large);
@@ -52,6 +56,7 @@ class TarOutputTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_tree_without_a_body_needs_no_bytes() throws Exception {
         TestTree tree = new TestTree().folder("a").file("a/empty", "");
 

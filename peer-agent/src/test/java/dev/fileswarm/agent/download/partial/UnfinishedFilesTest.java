@@ -8,6 +8,8 @@ import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
@@ -74,6 +76,7 @@ class UnfinishedFilesTest {
     }
 
     @Test
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void a_file_that_has_its_name_and_could_not_be_shared_is_begun_anew_once_it_is_deleted() throws Exception {
         PartFile part = fetch();
         Files.delete(part.finalPath());

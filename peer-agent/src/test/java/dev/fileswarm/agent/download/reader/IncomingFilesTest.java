@@ -8,6 +8,8 @@ import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.FuseVolume;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.NoAnnouncements;
 import dev.fileswarm.protocol.content.ContentId;
@@ -84,6 +86,7 @@ class IncomingFilesTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_file_resumes_after_another_program_has_filled_the_disk(@TempDir Path scratch) throws Exception {
         try (FuseVolume disk = FuseVolume.exfat(scratch, 8)) {
             folder = disk.root();

@@ -2,6 +2,8 @@ package dev.fileswarm.agent.peer.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -16,6 +18,7 @@ class IdentityFileTest {
     Path folder;
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void a_key_is_created_once_without_hard_links() throws IOException {
         try (FileSystem volume = FileSystems.newFileSystem(folder.resolve("volume.zip"), Map.of("create", true))) {
             Path file = volume.getPath("/home/key");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ class PeerIdentityTest {
     Path folder;
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void theKeyIsMadeOnceAndKeptForItsOwnerAlone() throws IOException {
         Path file = folder.resolve("home").resolve("identity.pem");
         PeerIdentity made = PeerIdentity.loadOrCreate(file);
@@ -48,6 +51,7 @@ class PeerIdentityTest {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void aKeyThatOthersCanReadIsNotUsed() throws IOException {
         Path file = folder.resolve("identity.pem");
         PeerIdentity.loadOrCreate(file);
@@ -59,6 +63,7 @@ class PeerIdentityTest {
 
     @ParameterizedTest
     @CsvSource({"0770, 0660", "02770, 0664", "02770, 0640"})
+    @Needs(Ability.FILE_MODES)
     void aKeyThatWasNotOpenedByFsGroupIsNotUsed(int folderMode, int keyMode) throws IOException {
         Path file = folder.resolve("identity.pem");
         PeerIdentity.loadOrCreate(file);
@@ -78,6 +83,7 @@ class PeerIdentityTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void aKeyMayBeALinkToAFileThatOthersCannotRead() throws IOException {
         Path file = another();
         Path link = Files.createSymbolicLink(folder.resolve("identity.pem"), file);

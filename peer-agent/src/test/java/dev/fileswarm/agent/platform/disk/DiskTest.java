@@ -3,6 +3,7 @@ package dev.fileswarm.agent.platform.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -93,6 +94,7 @@ class DiskTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void a_path_of_the_greatest_length_can_be_created() throws IOException {
         Path path = folder.toRealPath();
         while (disk.maxPathBytes() - path.toString().length() > 200) path = path.resolve("d".repeat(100));
@@ -105,6 +107,7 @@ class DiskTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_restarted_agent_has_the_same_boot_id() throws Exception {
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

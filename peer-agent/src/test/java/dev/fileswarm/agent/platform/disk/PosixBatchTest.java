@@ -3,6 +3,8 @@ package dev.fileswarm.agent.platform.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.DiskSyncs;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.Platform;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Needs(Ability.FILE_MODES)
 class PosixBatchTest {
     @TempDir
     Path folder;

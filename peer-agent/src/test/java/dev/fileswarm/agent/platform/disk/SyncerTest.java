@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.content.store.DiskSyncs;
 import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -29,6 +30,7 @@ class SyncerTest {
     }
 
     @Test
+    @Needs(Ability.CHANNEL_SYNCS)
     void a_file_and_a_folder_are_forced() throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "text");
 
@@ -41,6 +43,7 @@ class SyncerTest {
     }
 
     @Test
+    @Needs(Ability.CHANNEL_SYNCS)
     void an_interrupt_does_not_end_a_sync_and_stays_set() throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "text");
 
@@ -65,6 +68,7 @@ class SyncerTest {
     }
 
     @Test
+    @Needs(Ability.CHANNEL_SYNCS)
     void a_batch_forces_each_file_on_linux_and_otherwise_only_one() throws Exception {
         DiskSyncs syncs = DiskSyncs.during(folder, () -> {
             Syncer.Batch batch = syncer.newBatch();

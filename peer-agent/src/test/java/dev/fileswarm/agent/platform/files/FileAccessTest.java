@@ -3,6 +3,8 @@ package dev.fileswarm.agent.platform.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @OnEveryPlatform
+@Needs(Ability.FILE_MODES)
 class FileAccessTest {
     private final Platform platform;
     private final FileAccess access;

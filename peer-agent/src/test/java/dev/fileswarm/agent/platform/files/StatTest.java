@@ -3,6 +3,8 @@ package dev.fileswarm.agent.platform.files;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StatTest {
     @Test
+    @Needs(Ability.FILE_MODES)
     void the_jdks_attribute_object_agrees_with_its_public_api(@TempDir Path folder) throws IOException {
         Path file = Files.setLastModifiedTime(
                 Files.writeString(folder.resolve("file"), "text"), FileTime.fromMillis(1_234));

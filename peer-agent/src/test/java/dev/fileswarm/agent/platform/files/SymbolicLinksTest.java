@@ -3,6 +3,8 @@ package dev.fileswarm.agent.platform.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @OnEveryPlatform
+@Needs(Ability.SYMBOLIC_LINKS)
 class SymbolicLinksTest {
     private final SymbolicLinks links;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -29,6 +30,7 @@ class MountTableTest {
 
     /** Every system has a file system of its own at {@code /dev}. */
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_mount_point_is_told_from_a_folder_a_link_and_a_missing_path() throws IOException {
         Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("/dev"));
         MountTable mounts = MountTable.of(platform);

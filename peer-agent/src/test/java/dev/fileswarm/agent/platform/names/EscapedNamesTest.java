@@ -78,10 +78,14 @@ class EscapedNamesTest {
     }
 
     @ParameterizedTest
-@CsvSource({"anna/model:v3, anna/model\uf03av3", "C:/a/*.txt, C:/a/\uf02a.txt", "\\\\?\\C:\\a?, \\\\?\\C:\\a\uf03f"})
-void a_reference_or_a_pattern_is_a_path_too(String text, String path) { assertThat(names.parse(text)).isEqualTo(Path.of(path)); }
+    @CsvSource({"anna/model:v3, anna/model\uf03av3", "C:/a/*.txt, C:/a/\uf02a.txt", "\\\\?\\C:\\a?, \\\\?\\C:\\a\uf03f"
+    })
+    void a_reference_or_a_pattern_is_a_path_too(String text, String path) {
+        assertThat(names.parse(text)).isEqualTo(Path.of(path));
+    }
 
-@ParameterizedTest @CsvSource({"C:\\a, true", "c:/a, true", "\\\\server\\share, true", "c:v1, false", "anna/paper, false"})
+    @ParameterizedTest
+    @CsvSource({"C:\\a, true", "c:/a, true", "\\\\server\\share, true", "c:v1, false", "anna/paper, false"})
     void a_drive_or_a_share_makes_a_path_absolute(String text, boolean isAbsolute) {
         assertThat(names.isAbsolute(text)).isEqualTo(isAbsolute);
     }

@@ -2,6 +2,8 @@ package dev.fileswarm.agent.platform.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.File;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @OnEveryPlatform
 @Timeout(60)
+@Needs(Ability.POSIX_PROGRAMS)
 class ProcessTreeTest {
     private static final String ORPHAN = "(sleep 600 & echo $!)";
 

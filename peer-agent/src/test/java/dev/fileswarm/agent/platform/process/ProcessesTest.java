@@ -3,6 +3,8 @@ package dev.fileswarm.agent.platform.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @OnEveryPlatform
 @Timeout(60)
+@Needs(Ability.POSIX_PROGRAMS)
 class ProcessesTest {
     private final Processes processes;
     private final List<Process> started = new ArrayList<>();

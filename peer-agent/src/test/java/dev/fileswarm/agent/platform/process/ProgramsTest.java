@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -33,11 +34,13 @@ class ProgramsTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void the_shell_runs_a_command_line() throws Exception {
         assertThat(outputOf(programs.shell("echo 'a  b' | cat"))).isEqualTo("a  b");
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void the_syntax_check_runs_nothing() throws Exception {
         assertThat(statusOf(programs.syntaxCheck("echo >made"))).isZero();
         assertThat(statusOf(programs.syntaxCheck("echo 'open"))).isNotZero();
@@ -45,12 +48,14 @@ class ProgramsTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void the_lookup_takes_a_name_literally() throws Exception {
         assertThat(statusOf(programs.lookup("cat"))).isZero();
         assertThat(statusOf(programs.lookup("no-such-program; true"))).isNotZero();
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_program_gets_a_valid_limit_on_open_files() throws Exception {
         assertThat(outputOf(programs.withOpenFileLimit("123", programs.shell("ulimit -Sn"))))
                 .isEqualTo("123");
@@ -65,6 +70,7 @@ class ProgramsTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void only_a_machine_with_a_screen_has_a_browser() {
         String address = "http://127.0.0.1:1/?a&b";
 
@@ -75,6 +81,7 @@ class ProgramsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"INT", "HUP", "QUIT", "TSTP", "TTIN", "TTOU"})
+    @Needs(Ability.POSIX_PROGRAMS)
     void without_setsid_a_detached_program_survives_the_signals_of_a_terminal(String signal) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(programs.detached(List.of("/bin/cat")));
         builder.environment().put("PATH", folder.toString());
@@ -92,6 +99,7 @@ class ProgramsTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_detached_program_keeps_its_pid_and_leads_a_session_where_it_can() throws IOException {
         Process child = new ProcessBuilder(programs.detached(List.of("/bin/cat"))).start();
         try {

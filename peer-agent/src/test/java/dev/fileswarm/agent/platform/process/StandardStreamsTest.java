@@ -2,6 +2,8 @@ package dev.fileswarm.agent.platform.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
@@ -40,6 +42,7 @@ class StandardStreamsTest {
         "null pipe terminal, other pipe terminal 0 123 apart",
         "file pipe pipe, file pipe pipe 0 0 joined"
     })
+    @Needs(Ability.POSIX_PROGRAMS)
     void each_stream_is_judged_by_itself(String kinds, String expected, @TempDir Path folder) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         ProcessBuilder builder =

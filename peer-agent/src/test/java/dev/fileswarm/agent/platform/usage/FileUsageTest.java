@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
 import dev.fileswarm.agent.platform.usage.FileUsage.Answer;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @OnEveryPlatform
+@Needs(Ability.POSIX_PROGRAMS)
 class FileUsageTest {
     @TempDir
     Path folder;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.base.time.HandSetClock;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.usage.FileUsage.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,11 +43,13 @@ class LsofTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"exit 0", "exit 1", "echo please install me", "exec yes", LIST_CALLER + "kill -9 $$"})
+    @Needs(Ability.POSIX_PROGRAMS)
     void an_empty_endless_or_interrupted_list_is_not_believed(String script) throws IOException {
         assertUnknown(new PosixFileUsage(standIn(AMPLE, script)), "lsof gives no usable answer");
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_slow_lsof_is_killed_and_is_tried_again_after_a_pause() throws IOException {
         Lsof lsof = standIn(SHORT, "[ -e pid ] || { echo $$ > pid; exec sleep 600; }\n" + LIST_CALLER);
 
@@ -59,6 +63,7 @@ class LsofTest {
 
     /** The script's child survives the kill and keeps the output open, as a process does that waits for a dead mount. */
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void an_lsof_that_cannot_be_killed_blocks_no_caller_and_gets_no_successor() throws IOException {
         Lsof lsof = standIn(SHORT, "[ -e pid ] || { sleep 600 & echo $! > pid; wait; }\n" + LIST_CALLER);
         try {
@@ -73,6 +78,7 @@ class LsofTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void one_call_without_file_names_answers_all_questions() throws IOException {
         FileUsage usage = new PosixFileUsage(standIn(AMPLE, LIST_CALLER));
         assertThat(folder.resolve("calls")).doesNotExist();
@@ -91,6 +97,7 @@ class LsofTest {
 
     /** macOS lists each mapping as {@code txt}, and may name a file by its path on the data volume. lsof 4.91 leaves a backslash single. */
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void the_output_of_macos_is_understood() throws IOException {
         Path version = Files.createDirectory(folder.resolve("v\\1")).toRealPath();
         Path file = Files.createFile(version.resolve("db"));

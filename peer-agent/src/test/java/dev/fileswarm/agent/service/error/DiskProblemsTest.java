@@ -3,6 +3,8 @@ package dev.fileswarm.agent.service.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.StoreException;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ class DiskProblemsTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void the_advice_of_the_store_stays_apart_from_the_message() {
         Path path = Path.of("/data/film.mkv");
 

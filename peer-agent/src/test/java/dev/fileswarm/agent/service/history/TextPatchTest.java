@@ -7,6 +7,8 @@ import dev.fileswarm.agent.base.time.Carriers;
 import dev.fileswarm.agent.content.hash.StreamHasher;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,6 +52,7 @@ class TextPatchTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void git_applies_random_changes_and_a_reordering_beyond_the_limit() throws Exception {
         Random random = new Random(1);
         Map<String, String> expected = new TreeMap<>();

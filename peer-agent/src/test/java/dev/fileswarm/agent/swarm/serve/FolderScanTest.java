@@ -2,6 +2,8 @@ package dev.fileswarm.agent.swarm.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +29,7 @@ class FolderScanTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void the_folder_itself_may_be_named_by_a_link() throws Exception {
         Path real = Files.createDirectory(folder.resolve("real"));
         Path file = Files.createFile(real.resolve("file"));

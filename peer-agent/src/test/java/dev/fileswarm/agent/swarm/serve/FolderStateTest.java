@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.hash.FileStamp;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.swarm.serve.FolderState.News;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,6 +144,7 @@ class FolderStateTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_file_waits_for_its_writer_but_not_for_a_reader() throws Exception {
         Path file = Files.writeString(folder.resolve("f"), "half");
         Process reader =

@@ -2,6 +2,8 @@ package dev.fileswarm.agent.swarm.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import io.methvin.watcher.PathUtils;
 import io.methvin.watcher.hashing.FileHasher;
 import io.methvin.watcher.visitor.FileTreeVisitor;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** On macOS, the library finds changes by comparing two listings. This test makes its calls, which run on any system. */
 class FsEventsListingTest {
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void both_listings_have_the_files_and_links_that_are_not_left_out(@TempDir Path folder) throws IOException {
         Path sub = Files.createDirectory(folder.resolve("sub"));
         Path file = Files.createFile(sub.resolve("file"));

@@ -35,6 +35,7 @@ class OpenFilesTest {
     }
 
     @Test
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void a_dropped_file_is_opened_anew() throws Exception {
         try (OpenFiles files = new OpenFiles(3)) {
             Path file = file(1);
@@ -71,6 +72,7 @@ class OpenFilesTest {
     }
 
     @Test
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void many_threads_read_while_files_are_dropped() throws Exception {
         List<Path> paths = new ArrayList<>();
         for (int number = 0; number < 8; number++) paths.add(file(number));

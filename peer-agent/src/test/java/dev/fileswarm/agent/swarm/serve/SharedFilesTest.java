@@ -14,6 +14,8 @@ import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
 import dev.fileswarm.protocol.content.BlockRun;
@@ -465,6 +467,7 @@ class SharedFilesTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void links_folders_and_missing_files_are_not_shared() throws Exception {
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);
         assertThatThrownBy(() -> sharedFiles.add(link))
@@ -480,6 +483,7 @@ class SharedFilesTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void one_file_has_one_path_whatever_leads_to_it() throws Exception {
         Path link = Files.createSymbolicLink(folder.resolve("way"), folder);
         SharedEntry entry = sharedFiles.add(file);

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
@@ -15,6 +14,7 @@ import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
@@ -9,6 +8,7 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.OldVersion;
@@ -95,7 +95,8 @@ public final class RmCommand extends Command {
     private static boolean leadsTo(String word, String offered) {
         try {
             return word.equals(offered)
-                    || (PathNames.current().parse(word).isAbsolute() && Files.isSameFile(PathNames.current().parse(word), Path.of(offered)));
+                    || (PathNames.current().parse(word).isAbsolute()
+                            && Files.isSameFile(PathNames.current().parse(word), Path.of(offered)));
         } catch (IOException | InvalidPathException e) {
             return false;
         }

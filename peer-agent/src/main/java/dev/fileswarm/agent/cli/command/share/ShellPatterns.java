@@ -28,7 +28,8 @@ record ShellPatterns(Path folder, Surroundings surroundings, Consumer<String> wa
         // A bare name matches at every depth already.
         if (pattern.startsWith("*") || !PathNames.current().withSlashes(pattern).matches("(?s).*/.+")) return pattern;
         try {
-            Path path = surroundings.resolve(Tilde.expand(PathNames.current().parse(pattern), surroundings))
+            Path path = surroundings
+                    .resolve(Tilde.expand(PathNames.current().parse(pattern), surroundings))
                     .normalize();
             String inside = relativeToFolder(path).orElse(null);
             if (inside == null || matchesAnything(pattern)) return pattern;

@@ -247,7 +247,8 @@ public final class WithdrawCommand extends Command {
         return ArtifactLookup.tryParse(word)
                         .filter(reference -> reference.owner() != null)
                         .isPresent()
-                && !Files.isRegularFile(surroundings().resolve(PathNames.current().parse(word)));
+                && !Files.isRegularFile(
+                        surroundings().resolve(PathNames.current().parse(word)));
     }
 
     /** Returns the real path if the word names a local folder or path, since shares are recorded by that. */

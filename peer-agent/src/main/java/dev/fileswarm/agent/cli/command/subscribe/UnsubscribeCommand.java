@@ -1,10 +1,10 @@
 package dev.fileswarm.agent.cli.command.subscribe;
 
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.home.DiskSettings;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.fleet.subscription.folder.AbandonedFolders;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;

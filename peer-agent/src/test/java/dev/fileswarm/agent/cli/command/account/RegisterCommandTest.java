@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.peer.transfer.KnownPeers;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.name.PeerName;
@@ -50,6 +52,7 @@ class RegisterCommandTest {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void key_session_and_settings_are_for_their_owner_alone() throws IOException {
         fileswarm.run("register", "alice");
 
@@ -170,6 +173,7 @@ class RegisterCommandTest {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void a_key_that_others_can_read_is_refused() throws IOException {
         fileswarm.run("register", "alice");
         Path key = fileswarm.home().resolve("key");

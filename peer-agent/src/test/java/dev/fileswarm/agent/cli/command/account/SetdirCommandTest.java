@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli.command.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ class SetdirCommandTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void the_full_path_is_printed_and_kept() throws IOException {
         Path shared = Files.createDirectory(folder.resolve("shared \"folder\"")).toRealPath();
 
@@ -52,6 +55,7 @@ class SetdirCommandTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void comments_and_other_settings_of_the_file_stay() throws IOException {
         Files.createDirectories(fileswarm.home());
         Path config = fileswarm.home().resolve("config.toml");
@@ -65,6 +69,7 @@ class SetdirCommandTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void nobody_else_can_read_the_settings() throws IOException {
         fileswarm.run("setdir", ".");
 

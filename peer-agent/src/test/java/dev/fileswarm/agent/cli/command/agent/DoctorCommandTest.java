@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.content.store.SmallDisk;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.Platform;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
@@ -118,6 +120,7 @@ class DoctorCommandTest {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void a_key_that_others_can_read_is_found() throws IOException {
         fileswarm.run("register", "anna");
         Path key = fileswarm.home().resolve("key");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +54,7 @@ class DownloadTableTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void a_terminal_shows_downloads_of_the_same_name_by_their_paths() {
         assertThat(fileColumn(new CommandLineRunner(Path.of("")).onTerminal()))
                 .containsExactly("/one/a.bin", "/two/a.bin", "b.bin");

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli.command.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TestSigner;
 import dev.fileswarm.protocol.content.ContentId;
@@ -48,6 +50,7 @@ class IdAndVerifyTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void each_file_is_treated_whatever_became_of_the_others_and_the_status_is_that_of_the_worst() {
         var ran = fileswarm.run("id", "missing", "empty", "/dev/null", "data.bin");
 
@@ -92,6 +95,7 @@ class IdAndVerifyTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void a_link_is_followed() throws IOException {
         Files.createSymbolicLink(folder.resolve("link"), folder.resolve("data.bin"));
 

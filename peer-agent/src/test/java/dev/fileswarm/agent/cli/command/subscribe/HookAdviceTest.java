@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,6 +44,7 @@ class HookAdviceTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void subscribe_warns_and_still_subscribes(@TempDir Path folder) throws Exception {
         AgentHomes homes = new AgentHomes(folder);
         try {

@@ -2,12 +2,15 @@ package dev.fileswarm.agent.cli.command.subscribe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.localapi.StubAgent;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.cli.process.Surroundings;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.rollout.WaitLimit;
 import dev.fileswarm.agent.service.subscription.SubscriberProgress;
@@ -26,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each state of a subscription lasts 20 minutes, and it is live after the last. */
+@Needs(Ability.SUBSCRIPTIONS)
 class LiveWaitTest {
     private static final Subscription MODEL = Subscription.of("anna/model", "/srv/model");
 

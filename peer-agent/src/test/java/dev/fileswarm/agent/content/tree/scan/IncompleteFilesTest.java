@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -71,6 +73,7 @@ class IncompleteFilesTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void weights_that_are_open_for_writing_are_reported_but_a_log_is_not() throws Exception {
         Path preallocated = Files.write(folder.resolve("model.onnx"), new byte[100]);
 

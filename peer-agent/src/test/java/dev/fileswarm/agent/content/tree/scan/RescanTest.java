@@ -7,6 +7,8 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TimestampGuard;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.protocol.content.TreeId;
 import java.lang.foreign.Arena;
@@ -92,6 +94,7 @@ class RescanTest extends ScanFixture {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_file_is_read_again_while_it_is_mapped_for_writing_and_once_afterwards() throws Exception {
         Path file = new TestTree()
                 .file("weights", new byte[MIB])

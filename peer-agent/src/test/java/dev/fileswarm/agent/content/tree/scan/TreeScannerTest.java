@@ -12,6 +12,8 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.Platform;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
@@ -64,6 +66,7 @@ class TreeScannerTest extends ScanFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 9 * MIB + 5})
+    @Needs(Ability.SYMBOLIC_LINKS)
     void a_file_named_through_a_link_is_a_single_file_tree_with_the_name_of_the_link(int size) throws Exception {
         byte[] bytes = TestTree.randomBytes(1, size);
         Files.createSymbolicLink(source, Files.write(folder.resolve("blob"), bytes));
@@ -75,6 +78,7 @@ class TreeScannerTest extends ScanFixture {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void what_is_left_out_is_counted_and_named_by_reason() throws Exception {
         new TestTree()
                 .folder(".git")
@@ -215,6 +219,7 @@ class TreeScannerTest extends ScanFixture {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void the_mode_that_the_safetensors_library_sets_is_not_reported() throws Exception {
         new TestTree().file("model.safetensors", "x").file("notes", "x").writeFolder(source);
         Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -225,6 +230,7 @@ class TreeScannerTest extends ScanFixture {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void entries_that_fewer_users_may_read_than_their_folder_are_reported() throws Exception {
         new TestTree()
                 .folder("closed")
@@ -300,6 +306,7 @@ class TreeScannerTest extends ScanFixture {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_name_or_target_that_is_not_utf8_fails_unless_it_is_excluded() throws Exception {
         assumeFalse(Platform.isMac(), "APFS refuses names that are not UTF-8");
         new TestTree().file("valid\ufffd", "x").writeFolder(source);
@@ -314,6 +321,7 @@ class TreeScannerTest extends ScanFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"file", "folder"})
+    @Needs(Ability.FILE_MODES)
     void an_unreadable_entry_fails_by_name(String name) throws Exception {
         new TestTree().file("file", "").folder("folder").writeFolder(source);
         Files.setPosixFilePermissions(source.resolve(name), Set.of());
@@ -342,6 +350,7 @@ class TreeScannerTest extends ScanFixture {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_huge_ignore_file_is_refused_unread() throws Exception {
         Files.createDirectories(source);
         shell("truncate -s 3G .fileswarmignore");
@@ -351,6 +360,7 @@ class TreeScannerTest extends ScanFixture {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_missing_source_a_pipe_and_a_malformed_ignore_file_fail_by_name() throws Exception {
         assertFails(this::scan, ScanException.Kind.NOT_FOUND, "");
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.PushWarnings;
@@ -33,6 +35,7 @@ class UnfinishedFolderTest extends ScanFixture {
         "variables.data-00001-of-00002, variables.data-00000-of-00002",
         "data-00001-of-00002.arrow, data-00000-of-00002.arrow"
     })
+    @Needs(Ability.SYMBOLIC_LINKS)
     void a_missing_shard_is_named_until_it_is_there(String present, String missing) throws Exception {
         new TestTree().file(present, "x").writeFolder(source);
         assertThat(warnings(scan())).singleElement().asString().contains("missing: " + missing + ";");
@@ -62,6 +65,7 @@ class UnfinishedFolderTest extends ScanFixture {
         "printf '{' >, model.safetensors.index.json",
         "touch, pytorch_model.bin.index.json"
     })
+    @Needs(Ability.POSIX_PROGRAMS)
     void a_shard_or_an_index_that_cannot_be_loaded_is_named(String command, String path) throws Exception {
         new TestTree()
                 .file("model-00001-of-00002.bin", "x")
@@ -101,6 +105,7 @@ class UnfinishedFolderTest extends ScanFixture {
     }
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void an_index_outranks_the_total_in_the_names_of_its_own_shards() throws Exception {
         new TestTree()
                 .file("a-00001-of-00004.safetensors", "x")

@@ -9,6 +9,8 @@ import dev.fileswarm.agent.content.tree.Modes;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AssembledTreeTest {
     @Test
+    @Needs(Ability.FILE_MODES)
     void no_other_account_can_reach_a_file_while_it_is_written(@TempDir Path folder) throws Exception {
         Path indexFile = folder.resolve("index");
         try (ExcerptWriter out = new ExcerptWriter(indexFile, /* isSingleFile= */ true)) {

@@ -8,6 +8,8 @@ import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.platform.usage.MissingLsof;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ class FilesInUseTest {
     Path folder;
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS)
     void an_update_whose_writers_are_unknown_goes_ahead_with_one_warning() throws Exception {
         Path target = new TestTree().file("a", "old").file("b", "old").writeFolder(folder.resolve("target"));
         TreeMetadata next = new TestTree().file("a", "newer").file("b", "newer").writeMetadata(folder.resolve("next"));

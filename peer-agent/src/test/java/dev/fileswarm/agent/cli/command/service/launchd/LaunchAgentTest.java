@@ -14,6 +14,8 @@ import dev.fileswarm.agent.cli.command.service.manager.Service;
 import dev.fileswarm.agent.cli.command.service.manager.SystemTools;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The LaunchAgent's file and life cycle. A script stands in for launchctl, and Python's plistlib reads the file. */
+@Needs(Ability.POSIX_PROGRAMS)
 class LaunchAgentTest {
     /**
      * Keeps the job's state in files, and runs the program of the real property list. It has launchd's known habits: bootout returns
