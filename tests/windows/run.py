@@ -41,7 +41,7 @@ def on_windows(path: Path) -> str:
 
 
 def execute(command: list[str], status: int = 0, folder: Path = WORK) -> str:
-    """Returns both outputs, which must be UTF-8. Wine passes its own stderr on to an agent, so that cannot be a pipe."""
+    """Returns both outputs, which must be UTF-8. Wine passes its stderr on to an agent, so that cannot be a pipe."""
     with tempfile.TemporaryFile() as errors:
         done = subprocess.run(
             command,
@@ -257,7 +257,8 @@ class WindowsTest(unittest.TestCase):
         self.ben.run("sync", there, "ann/minutes", "--wait")
         javac = Path(self.java_home(), "bin/javac")
         execute([str(javac), "-d", str(WORK / "classes"), str(CHECKOUT / "tests/windows/HoldOpen.java")])
-        viewer = [*WINE, r"C:\java\bin\java.exe", "-XX:-PrintWarnings", "-cp", "classes", "HoldOpen", "minutes/open.txt"]
+        java = [*WINE, r"C:\java\bin\java.exe", *JAVA_OPTIONS.split()]
+        viewer = [*java, "-cp", "classes", "HoldOpen", "minutes/open.txt"]
         with subprocess.Popen(viewer, cwd=WORK, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
             assert process.stdout
             self.assertEqual(b"open", process.stdout.readline().strip())
@@ -265,7 +266,7 @@ class WindowsTest(unittest.TestCase):
             wait_until(lambda: "open.txt" in self.ben.run("status"), lambda: self.ben.run("status"))
             self.assertEqual("1", (there / "open.txt").read_text())
         self.await_text(there / "open.txt", "2")
-        self.ben.run("sync", there, "--wait")
+        self.ben.run("sync", there, "ann/minutes", "--wait")
         self.assertEqual(["open.txt"], os.listdir(there))
         self.ben.run("withdraw", there)
         self.anna.run("withdraw", here)
@@ -333,7 +334,7 @@ class WindowsTest(unittest.TestCase):
             self.assertEqual(0, secret.stat().st_mode & 0o007, secret)
 
     def test_the_service_starts_at_login(self) -> None:
-        dora = Machine(WORK / "Dora の home")
+        dora = Machine(WORK / "Dora's home")  # Wine reads a batch file in one code page, whatever chcp says
         dora.run("join", self.tracker, "--name", "dora")
         self.assertIn("active and starts at login", dora.run("service", "install"))
         key = [*WINE, "reg", "query", r"HKCU\Software\Microsoft\Windows\CurrentVersion\Run"]
@@ -350,7 +351,8 @@ class WindowsTest(unittest.TestCase):
         self.assertIn("sync", nobody.run("subscribe", "ann/paper", "--into", WORK / "srv", status=1))
         joining = ("join", self.tracker, "subscribe", "ann/paper", "--into", "srv")
         self.assertIn("not available", nobody.run(*joining, status=1))
-        self.assertIn("not available", nobody.run("attach", "ann/paper", "--link", WORK / "srv", "--run", "server", status=1))
+        attaching = ("attach", "ann/paper", "--link", "srv", "--run", "server")
+        self.assertIn("not available", nobody.run(*attaching, status=1))
         self.assertIn("not available", execute([*FILESWARM, "--system", "service", "install"], status=1))
         self.assertFalse(nobody.home.exists() or (WORK / "srv").exists())
 

@@ -210,7 +210,8 @@ record WatchRecord(
     /** Whether a word of {@code withdraw} names the folder, the artifact, or the last version. */
     boolean isNamedBy(String word) {
         if (PathNames.current().isAbsolute(word))
-            return settings.folder().startsWith(word) || settings.destination().equals(word);
+            return settings.folder().startsWith(PathNames.current().parse(word))
+                    || settings.destination().equals(word);
         return word.equals(last.tree().toString())
                 || settings.artifact().isNamedBy(word)
                 || settings.artifact().isNamedBy(word, last.version());

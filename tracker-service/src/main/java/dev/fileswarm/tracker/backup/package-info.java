@@ -3,5 +3,5 @@
  * know the command line, the data folder or the classes of the documents. {@code startup.backup} decides when it runs.
  */
 @org.jspecify.annotations.NullMarked
-@org.springframework.modulith.ApplicationModule(allowedDependencies = {"shared", "store"})
+@org.springframework.modulith.ApplicationModule(allowedDependencies = {"platform", "shared", "store"})
 package dev.fileswarm.tracker.backup;

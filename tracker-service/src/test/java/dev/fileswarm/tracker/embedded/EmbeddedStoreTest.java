@@ -18,6 +18,7 @@ import com.mongodb.client.model.InsertManyOptions;
 import com.mongodb.client.model.ReturnDocument;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
+import dev.fileswarm.tracker.platform.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -309,6 +310,7 @@ class EmbeddedStoreTest {
     }
 
     @Test
+    @Needs(Needs.Ability.POSIX_FILES)
     void its_files_are_for_the_owner_alone() throws Exception {
         EmbeddedStore.open(folder).close();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("store.journal"))))

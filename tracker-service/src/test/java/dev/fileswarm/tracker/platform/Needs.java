@@ -19,7 +19,7 @@ public @interface Needs {
 
     /** Linux has all of these. */
     enum Ability {
-        /** Stores a file's permission bits, and has symbolic links. */
+        /** Has permission bits, and paths that start with a slash. */
         POSIX_FILES,
 
         /** Has {@code sh}, the standard utilities and signals. */

@@ -54,6 +54,7 @@ class PlatformContractTest {
     }
 
     @Test
+    @Needs(Needs.Ability.POSIX_PROGRAMS)
     void a_terminal_is_recognized(@TempDir Path folder) throws Exception {
         assertThat(probe(folder, "stdin = stdout = pty.openpty()[1]")).contains("terminal");
     }
@@ -74,6 +75,7 @@ class PlatformContractTest {
     }
 
     @Test
+    @Needs(Needs.Ability.POSIX_FILES)
     void private_files_and_folders_are_their_owners_alone(@TempDir Path folder) throws IOException {
         Path opened = withMode(Files.createDirectory(folder.resolve("opened")), "2777");
         access.makeFolderPrivate(opened);
@@ -94,6 +96,7 @@ class PlatformContractTest {
         "2777, true, false",
         "2750, false, false"
     })
+    @Needs(Needs.Ability.POSIX_FILES)
     void a_folders_writers_are_told_apart(String mode, boolean isWritable, boolean isGroups, @TempDir Path folder)
             throws IOException {
         withMode(folder, mode);

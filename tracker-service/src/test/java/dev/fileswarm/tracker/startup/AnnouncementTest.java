@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.startup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.tracker.platform.Needs;
 import dev.fileswarm.tracker.startup.cli.TrackerCommand;
 import dev.fileswarm.tracker.startup.data.DataFolder;
 import dev.fileswarm.tracker.startup.data.OperatorToken;
@@ -84,6 +85,7 @@ class AnnouncementTest {
     }
 
     @Test
+    @Needs(Needs.Ability.POSIX_FILES)
     void a_new_operator_token_is_printed_to_a_pipe_but_not_to_a_terminal() {
         assertThat(print(true).out()).contains("/data/operator-token").doesNotContain("t0ken");
         assertThat(print(false).out()).contains("  operator    token t0ken, kept in /data/operator-token\n");

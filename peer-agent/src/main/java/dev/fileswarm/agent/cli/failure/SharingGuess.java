@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.failure;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
+import dev.fileswarm.agent.platform.names.PathNames;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ final class SharingGuess {
 
     private boolean addPath(String argument, Path workingFolder) {
         try {
-            Path path = workingFolder.resolve(argument);
+            Path path = workingFolder.resolve(PathNames.current().parse(argument));
             // After a file, a folder is a destination, or has a recipient's name.
             boolean isFolder = Files.isDirectory(path) && !argument.isEmpty() && files.isEmpty() && folders.isEmpty();
             if (!isFolder && !Files.isRegularFile(path)) return false;

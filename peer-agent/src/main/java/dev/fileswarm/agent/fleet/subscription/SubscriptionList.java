@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.store.StoredJson;
 import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.subscription.Attachment;
@@ -240,8 +241,8 @@ public record SubscriptionList(
     private List<Subscription> matching(String word) {
         try {
             if (word.startsWith("/"))
-                return where(
-                        other -> other.folder().equals(Path.of(word).normalize().toString()));
+                return where(other -> other.folder()
+                        .equals(PathNames.current().parse(word).normalize().toString()));
             if (BucketPath.isMeant(word))
                 return where(other -> other.bucket().equals(Optional.of(BucketPath.parse(word))));
             TagPattern pattern = TagPattern.parse(word);

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.startup.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.ClosedPort;
+import dev.fileswarm.tracker.platform.Needs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -149,6 +150,7 @@ class CommandLineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rwxrwx---", "rwx----w-", "rwxrwxrwx"})
+    @Needs(Needs.Ability.POSIX_FILES)
     void a_data_folder_that_others_can_write_to_is_refused(String permissions) throws IOException {
         Path open = Files.createDirectory(folder.resolve("open"));
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString(permissions));

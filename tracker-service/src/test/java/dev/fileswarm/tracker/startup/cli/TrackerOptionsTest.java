@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.startup.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.tracker.platform.Needs;
 import dev.fileswarm.tracker.startup.options.TrackerOptions;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -68,6 +69,7 @@ class TrackerOptionsTest {
     }
 
     @Test
+    @Needs(Needs.Ability.POSIX_FILES)
     void an_account_without_a_home_folder_has_to_name_one() {
         assertThat(Options.usualData("data", Path.of("?"))).isEqualTo(Path.of("data", "tracker"));
         assertThatThrownBy(() -> Options.usualData(null, Path.of("?"))).hasMessageContaining("--data DIR");

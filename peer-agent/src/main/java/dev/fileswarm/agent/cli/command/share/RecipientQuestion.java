@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
@@ -43,7 +44,10 @@ record RecipientQuestion(Invocation invocation) {
     /** For a name that follows a pattern, as when a shell expands {@code --exclude *.log}. A script is only warned. */
     void afterExclude(Path source, String name, boolean isDryRun, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
-        Path typed = invocation.surroundings().workingFolder().resolve(name);
+        Path typed = invocation
+                .surroundings()
+                .workingFolder()
+                .resolve(PathNames.current().parse(name));
         boolean isInSource = Files.exists(source.resolve(name)) || (typed.startsWith(source) && Files.exists(typed));
         if (!isInSource || typed.equals(source) || (!isDryRun && artifactExists(name, limits))) return;
         invocation
