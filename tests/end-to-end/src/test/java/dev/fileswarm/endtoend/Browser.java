@@ -254,6 +254,11 @@ final class Browser implements AutoCloseable {
         awaitPaint();
     }
 
+    /** Takes an IANA name, such as {@code Asia/Tokyo}. */
+    void useTimeZone(String zone) {
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+    }
+
     void screenshot(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.write(file, driver.getScreenshotAs(OutputType.BYTES));

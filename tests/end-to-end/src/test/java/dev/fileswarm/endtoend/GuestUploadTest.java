@@ -7,6 +7,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -92,6 +95,28 @@ class GuestUploadTest {
                     "echo text > 'a b'; c='curl -fsS --noproxy 127.0.0.1'; $c -T 'a b' $0; $c -F 'f=@a b' $0; cat 'a b' | $c -T - $0; for f in 'a b' 'a b (2)' upload; do cmp 'a b' \"$1/$f\"; done",
                     url,
                     incoming);
+        }
+    }
+
+    @Test
+    void the_page_names_the_recipient_and_gives_the_guests_own_time(Tracker tracker, @TempDir Path folder)
+            throws Exception {
+        Browser.require();
+        try (Network network = Network.join(tracker, folder);
+                Browser browser = Browser.start(folder.resolve("browser"))) {
+            network.peer("up-dora");
+            browser.useTimeZone("Asia/Kathmandu");
+            browser.open(link(network, "up-dora", network.folder("incoming"), "1GiB"));
+
+            assertThat(browser.await("h1").getText()).isEqualTo("Send files to up-dora");
+            assertThat(browser.await("main").getText())
+                    .contains("10,000 files", "1.0 GiB")
+                    .doesNotContain("UTC");
+            ZonedDateTime expires = Instant.parse(browser.await("time").getDomAttribute("datetime"))
+                    .atZone(ZoneId.of("Asia/Kathmandu"));
+            assertThat(browser.await("time").getText()).contains(":%02d".formatted(expires.getMinute()));
+            assertThat(browser.texts("form .button")).containsExactly("Choose files", "Choose a folder");
+            browser.assertPresentable("guest-upload-empty");
         }
     }
 

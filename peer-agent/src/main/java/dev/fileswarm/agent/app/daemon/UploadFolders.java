@@ -19,6 +19,7 @@ import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
 import dev.fileswarm.agent.watch.Watches;
 import dev.fileswarm.protocol.TrackerFile;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,11 @@ record UploadFolders(
         return new GuestLinkRecord.Drop(
                 new GuestLinkRequest.Upload(folder.toString(), wanted.maxBytes(), wanted.maxFiles(), wanted.offer()),
                 MountTable.current().above(folder));
+    }
+
+    @Override
+    public PeerName name() {
+        return settings.name();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import java.io.IOException;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 
@@ -25,15 +26,28 @@ final class UploadPage {
 
     static void send(Exchange exchange, Drop drop) throws Refusal, IOException {
         GuestLinkRequest.Upload limits = drop.limits();
-        String terms = "This link takes up to " + Count.of(limits.maxFiles(), "file") + " and "
-                + Count.size(limits.maxBytes()) + ", until " + TIME.format(drop.expires()) + ". "
-                + (limits.offer()
-                        ? "What you send is shared with other machines of its owner's team."
-                        : "What you send goes to its owner, and other guests cannot see it.");
-        if (!exchange.hasTrailingSlash()) exchange.redirectToTrailingSlash();
-        else if (isBrowser(exchange))
-            PAGE.send(exchange, 200, "Send files", out -> out.write(BODY.replace("TERMS", Escape.markup(terms))));
-        else exchange.send(200, TEXT, terms + "\nTo send a file: curl -T FILE URL\n");
+        String recipient = drop.folder().host().name().value();
+        String amount = String.format(
+                Locale.ROOT,
+                "This link takes up to %,d %s and %s",
+                limits.maxFiles(),
+                Count.named(limits.maxFiles(), "file"),
+                Count.size(limits.maxBytes()));
+        String until = TIME.format(drop.expires());
+        String audience = limits.offer()
+                ? "What you send is shared with the other machines of " + recipient + "'s team."
+                : "What you send goes to " + recipient + ", and other guests cannot see it.";
+        if (!exchange.hasTrailingSlash()) {
+            exchange.redirectToTrailingSlash();
+        } else if (isBrowser(exchange)) {
+            String title = "Send files to " + recipient;
+            String expires = drop.expires().truncatedTo(ChronoUnit.SECONDS).toString();
+            String body = BODY.formatted(Escape.markup(title), Escape.markup(audience), amount, expires, until);
+            PAGE.send(exchange, 200, title, out -> out.write(body));
+        } else {
+            exchange.send(
+                    200, TEXT, amount + ", until " + until + ". " + audience + "\nTo send a file: curl -T FILE URL\n");
+        }
     }
 
     static String describeArrival(GuestPath path, long sizeBytes) {

@@ -380,22 +380,27 @@ function isBusy() {
   return totals.workers + totals.readers > 0;
 }
 
+/** @param {number} value */
+function grouped(value) {
+  return value.toLocaleString('en');
+}
+
 function summary() {
   const { files, arrived } = totals;
-  if (isBusy()) return `Sending: ${arrived} of ${files} arrived`;
-  if (arrived < files) return `${files - arrived} of ${files} did not arrive`;
+  if (isBusy()) return `Sending: ${grouped(arrived)} of ${grouped(files)} arrived`;
+  if (arrived < files) return `${grouped(files - arrived)} of ${grouped(files)} did not arrive`;
   if (files === 0) return 'Nothing was sent';
-  return files === 1 ? 'Your file has arrived' : `All ${files} have arrived`;
+  return files === 1 ? 'Your file has arrived' : `All ${grouped(files)} have arrived`;
 }
 
 function draw() {
   redraw ||= setTimeout(() => {
     redraw = 0;
-    const mebibytes = (/** @type {number} */ bytes) => (bytes / 2 ** 20).toFixed(1);
+    const mebibytes = (/** @type {number} */ bytes) => (bytes / 2 ** 20).toLocaleString('en', { minimumFractionDigits: 1, maximumFractionDigits: 1 });
     const details = [
       isBusy() && `${mebibytes(totals.sentBytes)} of ${mebibytes(totals.bytes)} MiB. Keep this page open; if it closes, choose the same files to continue.`,
       ...new Set(waiting.values()),
-      totals.hidden > 0 && `Hidden files are left out: ${totals.hidden}.`,
+      totals.hidden > 0 && `Hidden files are left out: ${grouped(totals.hidden)}.`,
     ];
     element('report').hidden = false;
     element('summary').textContent = summary();
@@ -408,6 +413,8 @@ function draw() {
 
 element('hint').hidden = false;
 element('send').hidden = true;
+const expires = /** @type {HTMLTimeElement} */ (element('expires'));
+expires.textContent = new Date(expires.dateTime).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 element('retry').onclick = () => {
   element('failed').replaceChildren();
   for (const item of failed.splice(0)) enqueue(Object.assign(item, { signal: cancellation.signal }));
@@ -419,6 +426,9 @@ element('cancel').onclick = () => {
   tellUploads('DELETE');
 };
 for (const input of document.querySelectorAll('input')) {
+  // The report lists the chosen files, so the input's label can stand in for it.
+  input.classList.add('visually-hidden');
+  input.parentElement?.classList.replace('field', 'button');
   input.onchange = () => {
     for (const file of input.files ?? []) add(file.webkitRelativePath || file.name, file, cancellation.signal);
     input.value = '';

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fileswarm.agent.history.link.GuestLinkRecord;
 import dev.fileswarm.agent.history.link.GuestLinkStore;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.nio.file.Files;
@@ -133,6 +134,11 @@ class DropTest implements UploadHost {
 
         send(drop.begin(GuestPath.parse("pipe"), Part.UNKNOWN_LENGTH), 2 << 20);
         assertThat(unfinished()).containsExactly("b");
+    }
+
+    @Override
+    public PeerName name() {
+        return new PeerName("anna");
     }
 
     @Override
