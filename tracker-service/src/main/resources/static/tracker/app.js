@@ -28,9 +28,9 @@ import { SignInView } from './sign-in.js';
 
 const SECTIONS = [
   { label: 'Overview', icon: 'overview', path: '' },
-  { label: 'Rollouts', icon: 'rollout', path: 'rollouts' },
-  { label: 'Artifacts', icon: 'package', path: 'artifacts' },
   { label: 'Files', icon: 'file', path: 'files' },
+  { label: 'Artifacts', icon: 'package', path: 'artifacts' },
+  { label: 'Rollouts', icon: 'rollout', path: 'rollouts' },
   { label: 'Mirrors', icon: 'download', path: 'mirrors' },
   { label: 'Machines', icon: 'machine', path: 'members' },
   { label: 'Audit', icon: 'clock', path: 'audit' },

@@ -3,27 +3,42 @@
 import { Command, CopyButton } from '/kit/copy.js';
 import { ago, moment, size } from '/kit/format.js';
 import { Icon } from '/kit/icon.js';
+import { sortBy } from '/kit/order.js';
 import { usePoll } from '/kit/poll.js';
 import { html } from '/kit/preact.js';
 import { href, setParams, useRoute } from '/kit/router.js';
 import { SearchField } from '/kit/search.js';
 import { Card, Tabs, ViewHeader } from '/kit/shell.js';
 import { Empty } from '/kit/status.js';
+import { Table } from '/kit/table.js';
 import { removeOffer } from './actions.js';
 import { request } from './api.js';
+import { currentVersion } from './artifacts.js';
 import { Copies } from './copies.js';
 import { GatewayLink, offerUrl } from './gateway.js';
-import { describeLength, ListTable, useList } from './list.js';
+import { describeLength, ListTable, Pending, useList } from './list.js';
 import { PathResults, searchParams, usePathSearch } from './paths.js';
 import { useSession } from './session.js';
 
 /** @import { Column } from '/kit/table.js' */
-/** @import { Content, Offer } from './api.js' */
+/** @import { Artifact, Content, Offer } from './api.js' */
 
 const COPIES_REFRESH_MILLIS = 10_000;
 
 /** A row that scrolls by faster than this asks the tracker nothing. */
 const COPIES_DELAY_MILLIS = 150;
+
+const FIRST_ROWS_OF_A_KIND = 3;
+const FIRST_ROWS_REFRESH_MILLIS = 3_000;
+
+/** @typedef {{name: string, url: string, icon: 'file' | 'folder', owner: string, size: number}} FirstRow */
+
+/** @type {Column<FirstRow>[]} */
+const FIRST_COLUMNS = [
+  { key: 'name', label: 'Name', width: '3fr', render: (row) => html`<${Icon} name=${row.icon} /> <a href=${row.url}><bdi>${row.name}</bdi></a>` },
+  { key: 'size', label: 'Size', width: '6.5rem', align: 'end', render: (row) => size(row.size) },
+  { key: 'owner', label: 'Owner', width: '1.5fr', render: (row) => row.owner },
+];
 
 /** @type {Column<Offer>[]} */
 const COLUMNS = [
@@ -78,7 +93,7 @@ export function FilesView() {
   `;
   const empty = q
     ? html`<${Empty} title="No offered file matches">Search matches the beginnings of words. Try fewer or shorter words.<//>`
-    : html`<${Empty} icon="file" title="No offered files yet">Search to find the files in pushed folders, or offer one from any machine.<${Command} text="fileswarm offer FILE" /><//>`;
+    : html`<${NoOffers} />`;
   return html`
     <${ViewHeader} title="Files" />
     <div class="toolbar">
@@ -99,6 +114,31 @@ export function FilesView() {
     <//>`}
     ${q && html`<${PathResults} search=${paths} />`}
   `;
+}
+
+/**
+ * The first offers and the folders that were pushed last.
+ *
+ * @param {{artifacts?: Artifact[]}} props
+ */
+export function FirstFiles({ artifacts }) {
+  const params = { limit: FIRST_ROWS_OF_A_KIND };
+  const { data, error } = usePoll((signal) => request('GET', ['offers'], { params, signal }), FIRST_ROWS_REFRESH_MILLIS);
+  if (!data || !artifacts) return html`<${Pending} what="files" error=${error} />`;
+  const folders = sortBy(artifacts, (artifact) => Date.parse(currentVersion(artifact).time), true).slice(0, FIRST_ROWS_OF_A_KIND);
+  const rows = [
+    ...data.items.map((/** @type {Offer} */ offer) => ({ ...offer, key: `${offer.owner}/${offer.content}/${offer.name}`, icon: 'file', url: href(['files'], { q: offer.name }) })),
+    ...folders.map((artifact) => {
+      const { owner, name } = artifact;
+      const key = `${owner}/${name}`;
+      return { key, name: key, owner, size: currentVersion(artifact).size, icon: 'folder', url: href(['files', owner, name]) };
+    }),
+  ];
+  return html`<${Table} label="Files" rows=${rows} rowKey=${(/** @type {{key: string}} */ row) => row.key} columns=${FIRST_COLUMNS} empty=${html`<${NoOffers} />`} />`;
+}
+
+function NoOffers() {
+  return html`<${Empty} icon="file" title="No offered files yet">Search to find the files in pushed folders, or offer one from any machine.<${Command} text="fileswarm offer FILE" /><//>`;
 }
 
 /** @param {{offer: Offer}} props */

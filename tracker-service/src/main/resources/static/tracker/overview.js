@@ -1,10 +1,12 @@
-// The start view: totals, the rollouts that need attention, and how to add a machine.
+// The start view: a search and the first files, then totals, how to add a machine, and the rollouts that need attention.
 
 import { count, number, size } from '/kit/format.js';
+import { Icon } from '/kit/icon.js';
 import { html } from '/kit/preact.js';
-import { href } from '/kit/router.js';
+import { href, navigate } from '/kit/router.js';
 import { Card, Facts, Stat, Stats, ViewHeader } from '/kit/shell.js';
 import { currentVersion } from './artifacts.js';
+import { FirstFiles } from './files.js';
 import { InviteButton } from './invite.js';
 import { AddMachine } from './join.js';
 import { useList } from './list.js';
@@ -31,6 +33,13 @@ export function OverviewView() {
   ];
   return html`
     <${ViewHeader} title="Overview" />
+    <form class="row start-search" role="search" onSubmit=${search}>
+      <span class="search"><${Icon} name="search" /><input type="search" name="q" aria-label="Search files" placeholder="Search files" /></span>
+      <button class="primary">Search</button>
+    </form>
+    <${Card} title="Files" flush actions=${html`<div class="row"><a href=${href(['files'])}>All offers</a><a href=${href(['artifacts'])}>All artifacts</a></div>`}>
+      <${FirstFiles} artifacts=${artifacts.items} />
+    <//>
     <${Stats}>
       <${Stat}
         label="Machines online"
@@ -43,12 +52,18 @@ export function OverviewView() {
       <${AvailableStat} overview=${overview} artifacts=${artifacts.items} />
       <${StoreStat} store=${overview.store} />
     <//>
+    <${Card} title="Add a machine" actions=${overview.operator && html`<${InviteButton} />`}><${AddMachine} tracker=${tracker} /><//>
     <${Card} title="Rollouts" flush actions=${(rollouts.items?.length ?? 0) > MAX_ROLLOUTS && html`<a href=${href(['rollouts'])}>Show all</a>`}>
       <${RolloutTable} list=${rollouts} maxRows=${MAX_ROLLOUTS} />
     <//>
-    <${Card} title="Add a machine" actions=${overview.operator && html`<${InviteButton} />`}><${AddMachine} tracker=${tracker} /><//>
     <${Card} title="This tracker"><${Facts} items=${facts} /><//>
   `;
+}
+
+/** @param {SubmitEvent & {currentTarget: HTMLFormElement}} event */
+function search(event) {
+  event.preventDefault();
+  navigate(href(['files'], { q: String(new FormData(event.currentTarget).get('q')).trim() }));
 }
 
 /** @param {{rollouts?: Rollout[]}} props */

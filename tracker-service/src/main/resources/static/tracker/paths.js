@@ -90,6 +90,6 @@ function CopyCommand({ reference, compact }) {
 function SignInNotice() {
   const signIn = html`<a class="button" href=${href(['sign-in'], { next: location.hash })}>Sign in</a>`;
   return html`<${Notice} icon="lock" actions=${signIn}>
-    Sign in to see the files inside pushed folders, or run <code>fileswarm page</code> on a machine that has joined.
+    To see the files inside pushed folders, sign in with any machine's token, or run <code>fileswarm page</code> on a machine that has joined.
   <//>`;
 }

@@ -37,7 +37,7 @@ export function useSessionPoll() {
  */
 export async function signIn(tracker, candidate) {
   if (candidate.includes('://')) {
-    throw new Error("This is the join link, which adds a machine. The operator token is in the file operator-token in the tracker's data folder.");
+    throw new Error("This is the join link, which adds a machine. Enter a machine's token or the operator's.");
   }
   const refusal = new Error('The tracker does not know this token. Check that it is complete and belongs to this tracker.');
   if (!/^[\w.~+/=-]+$/.test(candidate)) throw refusal;

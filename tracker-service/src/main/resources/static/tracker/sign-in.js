@@ -23,21 +23,27 @@ export function SignInView({ tracker, onSignIn }) {
     if (path[0] === 'sign-in') navigate(/^#\/(?!sign-in)/.test(next) ? next : '#/');
   }
 
-  const purpose = tracker.open
-    ? 'Operators can manage machines, artifacts and rollouts, and read the audit log.'
-    : 'This tracker is for invited machines only.';
+  const purpose = tracker.open ? 'Search and browse the files inside pushed folders.' : 'This tracker is for invited machines only.';
   return html`
     <div class="single-column stack">
       <${ViewHeader} title="Sign in" subtitle=${purpose} />
       <${Card}>
         <form class="stack" onSubmit=${submit}>
           <label class="field">
-            Operator token
+            Token
             <input type="password" name="token" required autofocus autocomplete="off" aria-describedby="token-help" />
           </label>
-          <p id="token-help" class="muted">
-            It is in the file <kbd>operator-token</kbd> in the tracker's data folder. You stay signed in until you close this tab.
-          </p>
+          <div id="token-help" class="stack muted">
+            <p>
+              <b>Any machine's token</b> lets you browse and search. It is the <kbd>token</kbd> in <kbd>session.json</kbd> in the machine's Fileswarm
+              home, or in the answer to a registration by the <a href="/swagger-ui.html">REST API</a>.
+            </p>
+            <p>
+              <b>The operator's token</b> also lets you manage machines, artifacts and rollouts, and read the audit log. It is in the file${' '}
+              <kbd>operator-token</kbd> in the tracker's data folder.
+            </p>
+            <p>You stay signed in until you close this tab, or the token expires.</p>
+          </div>
           ${problem && html`<${Notice} tone="danger">${problem}<//>`}
           <div><button class="primary">Sign in</button></div>
         </form>

@@ -182,6 +182,34 @@ class TrackerPageTest {
     }
 
     @Test
+    void the_start_view_begins_with_files_and_a_search_that_a_machines_token_extends_to_folders() throws IOException {
+        ann.run(
+                        "push",
+                        network.file("atlas/maps/glacier.txt", 10, 1)
+                                .getParent()
+                                .getParent()
+                                .toString())
+                .expect(0);
+        RestPeer reader = peer("reader");
+        reader.offer(List.of("0 agenda.txt"));
+
+        open("");
+        browser.await(ROW, "0 agenda.txt");
+        browser.await(ROW, "ann/atlas");
+        assertThat(browser.texts("nav[aria-label=Main] a")).startsWith("Overview", "Files");
+        assertThat(browser.texts("main h2")).startsWith("Files");
+        browser.assertPresentable("overview");
+
+        browser.await("input[type=search]").sendKeys("glacier", Keys.ENTER);
+        browser.await(".notice", "any machine's token");
+        browser.click(".notice a", "Sign in");
+        browser.await("form", "Any machine's token");
+        browser.await("input[name=token]").sendKeys(reader.token(), Keys.ENTER);
+        browser.await(ROW, "ann/atlas/maps");
+        browser.assertPresentable("search");
+    }
+
+    @Test
     void a_listed_path_cannot_disguise_itself_and_unsearched_folders_are_counted() {
         signInAndOpen("files");
         browser.run("""
