@@ -3,28 +3,72 @@ info:
   description: |-
     The tracker records which machines (*peers* in this API) are online and which files they share. File data moves directly between their agents.
 
-    1. **Register:** open `POST /api/v1/peers` and press Execute. If the name is taken, choose another. A closed tracker also needs `joinSecret`.
-    2. **Authorize:** the tracker's Swagger UI now sends the response's `token`. To use another token, press Authorize.
-    3. **Offer, list and search:** execute the next operations. Other clients send `Authorization: Bearer TOKEN`. `GET /api/v1/paths`, in the section *paths*, searches inside pushed folders.
-    4. **Download and upload:** use a gateway, which has [its own contract](/openapi/gateway.yaml). `fileswarm gateway` runs one, and the tracker's `--gateway-url` names it here.
+    <details><summary>Tokens and formats</summary>
 
-    Bodies are JSON, times are ISO 8601 in UTC, and binary values are base64url without padding. Integers have no decimal point or exponent. Unknown fields and parameters are rejected. Errors are RFC 9457 problems with a stable `code`. Writes are safe to retry. Lists are paged: pass a page's `next` as `after`.
+    After a registration, the tracker's Swagger UI sends the response's `token`. To use another token, press Authorize. Other clients send `Authorization: Bearer TOKEN`.
+
+    Bodies are JSON, times are ISO 8601 in UTC, and binary values are base64url without padding. Integers have no decimal point or exponent. Unknown fields and parameters are rejected. Writes are safe to retry. Lists are paged: pass a page's `next` as `after`.
+
+    </details>
+    <details><summary>Downloads, uploads and folders</summary>
+
+    To download and upload, use a gateway, which has [its own contract](/openapi/gateway.yaml). `fileswarm gateway` runs one, and the tracker's `--gateway-url` names it here.
+
+    `GET /api/v1/paths`, in the section *paths*, searches inside pushed folders.
+
+    </details>
+    <details><summary>Errors that all operations share</summary>
+
+    Errors are RFC 9457 problems with a stable `code`. Those about a token, a body or a parameter apply wherever one is read.
+
+    - 400 `malformed-request`: Malformed request
+    - 400 `unknown-parameter`: Unknown parameter
+    - 400 `validation-failed`: Invalid value
+    - 400 `unknown-field`: Unknown field
+    - 401 `not-signed-in`: Not signed in
+    - 401 `token-expired`: Token expired
+    - 406 `not-acceptable`: Not acceptable
+    - 408 `too-slow`: Request timeout
+    - 413 `too-large`: Request too large
+    - 415 `unsupported-media-type`: Unsupported media type
+    - 421 `wrong-host`: Host name not allowed
+    - 429 `too-many`: Too many requests
+    - 431 `headers-too-large`: Request headers too large
+    - 500 `internal`: Internal error
+    - 503 `store-unavailable`: Store unavailable
+
+    </details>
   license:
     identifier: Apache-2.0
     name: Apache-2.0
   title: Fileswarm tracker
   version: "1"
+  x-shared-errors:
+  - malformed-request
+  - unknown-parameter
+  - validation-failed
+  - unknown-field
+  - not-signed-in
+  - token-expired
+  - not-acceptable
+  - too-slow
+  - too-large
+  - unsupported-media-type
+  - wrong-host
+  - too-many
+  - headers-too-large
+  - internal
+  - store-unavailable
 servers:
 - description: This tracker
   url: /
 security:
 - token: []
 tags:
-- description: "Peers, offers and search. Execute these from top to bottom."
+- description: "Register, offer, list and search. Open each step and press Execute."
   name: quick-start
   x-order:
   - registerPeer
-  - listPeers
   - offer
   - listOffers
   - deregisterPeer
@@ -9369,7 +9413,9 @@ paths:
       - quick-start
     post:
       description: |-
-        Offers up to 1,000 files. If any entry is invalid, none is offered. Repeating an offer changes nothing and returns `already-offered`. `fileswarm id FILE` prints a content id.
+        Lists up to 1,000 files under your name, without their data. `fileswarm id FILE` prints a content id.
+
+        If any entry is invalid, none is offered. Repeating an offer changes nothing and returns `already-offered`.
 
         An offer uploads nothing. A name without a key, as registered with curl or Swagger UI, has no agent to serve the data, and its offers are listed as `agentless`. To share a file's data, run `fileswarm offer FILE`.
       operationId: offer
@@ -10134,13 +10180,11 @@ paths:
       summary: List peers
       tags:
       - peers
-      - quick-start
     post:
-      description: "With a key, sign a challenge for the purpose `register`. The name\
-        \ then belongs to that key until it is deregistered, and registering it again\
-        \ signs in (200). A name without a key can read and send messages, cannot\
-        \ serve files, and expires after 24 hours without use. An ephemeral invitation\
-        \ appends a suffix to the name, so use the name in the response."
+      description: |-
+        Returns a `token` for the other operations. If the name is taken, choose another. A closed tracker also needs `joinSecret`.
+
+        With a key, sign a challenge for the purpose `register`. The name then belongs to that key until it is deregistered, and registering it again signs in (200). A name without a key can read and send messages, cannot serve files, and expires after 24 hours without use. An ephemeral invitation appends a suffix to the name, so use the name in the response.
       operationId: registerPeer
       requestBody:
         content:

@@ -42,8 +42,10 @@ class OfferController {
     @Operation(
             operationId = "offer",
             summary = "Offer files",
-            description = "Offers up to 1,000 files. If any entry is invalid, none is offered. Repeating an offer"
-                    + " changes nothing and returns `already-offered`. `fileswarm id FILE` prints a content id.\n\n"
+            description = "Lists up to 1,000 files under your name, without their data. `fileswarm id FILE` prints a"
+                    + " content id.\n\n"
+                    + "If any entry is invalid, none is offered. Repeating an offer changes nothing and returns"
+                    + " `already-offered`.\n\n"
                     + "An offer uploads nothing. A name without a key, as registered with curl or Swagger UI, has no"
                     + " agent to serve the data, and its offers are listed as `agentless`. To share a file's data, run"
                     + " `fileswarm offer FILE`.")

@@ -60,7 +60,7 @@ class Completion implements GlobalOpenApiCustomizer {
 
     /** Their examples succeed in this order, without a key. The last one frees the name for the next run. */
     private static final List<String> QUICK_START_STEPS =
-            List.of("registerPeer", "listPeers", "offer", "listOffers", "deregisterPeer");
+            List.of("registerPeer", "offer", "listOffers", "deregisterPeer");
 
     /** The sections in the order in which a client first needs them. Any others follow. */
     private static final List<String> SECTIONS = List.of(
@@ -85,7 +85,7 @@ class Completion implements GlobalOpenApiCustomizer {
         addProblem(contract);
         contract.addTagsItem(new Tag()
                 .name(QUICK_START)
-                .description("Peers, offers and search. Execute these from top to bottom.")
+                .description("Register, offer, list and search. Open each step and press Execute.")
                 .extensions(Map.of("x-order", QUICK_START_STEPS)));
         contract.setTags(contract.getTags().stream()
                 .sorted(Comparator.comparingInt(Completion::position))

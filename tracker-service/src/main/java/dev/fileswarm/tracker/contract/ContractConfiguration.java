@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.contract;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.gateway.Gateway;
+import dev.fileswarm.tracker.problem.ErrorCode;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
@@ -12,6 +13,8 @@ import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import io.swagger.v3.oas.models.servers.Server;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -27,17 +30,30 @@ class ContractConfiguration implements WebMvcConfigurer {
             The tracker records which machines (*peers* in this API) are online and which files they share. \
             File data moves directly between their agents.
 
-            1. **Register:** open `POST /api/v1/peers` and press Execute. If the name is taken, choose another. \
-            A closed tracker also needs `joinSecret`.
-            2. **Authorize:** the tracker's Swagger UI now sends the response's `token`. To use another token, press Authorize.
-            3. **Offer, list and search:** execute the next operations. Other clients send `Authorization: Bearer TOKEN`. \
-            `GET /api/v1/paths`, in the section *paths*, searches inside pushed folders.
-            4. **Download and upload:** use a gateway, which has [its own contract](/openapi/gateway.yaml). GATEWAY
+            <details><summary>Tokens and formats</summary>
+
+            After a registration, the tracker's Swagger UI sends the response's `token`. To use another token, press Authorize. \
+            Other clients send `Authorization: Bearer TOKEN`.
 
             Bodies are JSON, times are ISO 8601 in UTC, and binary values are base64url without padding. \
             Integers have no decimal point or exponent. Unknown fields and parameters are rejected. \
-            Errors are RFC 9457 problems with a stable `code`. Writes are safe to retry. \
-            Lists are paged: pass a page's `next` as `after`.""";
+            Writes are safe to retry. Lists are paged: pass a page's `next` as `after`.
+
+            </details>
+            <details><summary>Downloads, uploads and folders</summary>
+
+            To download and upload, use a gateway, which has [its own contract](/openapi/gateway.yaml). GATEWAY
+
+            `GET /api/v1/paths`, in the section *paths*, searches inside pushed folders.
+
+            </details>
+            <details><summary>Errors that all operations share</summary>
+
+            Errors are RFC 9457 problems with a stable `code`. Those about a token, a body or a parameter apply wherever one is read.
+
+            SHARED_ERRORS
+
+            </details>""";
 
     static {
         SpringDocUtils.getConfig()
@@ -63,11 +79,19 @@ class ContractConfiguration implements WebMvcConfigurer {
         String whereItIs = gateway.url()
                 .map(url -> "This tracker's gateway is <" + url + "/>.")
                 .orElse("`fileswarm gateway` runs one, and the tracker's `--gateway-url` names it here.");
+        String sharedErrors = Failures.shared().stream()
+                .map(code -> "- " + code.status().value() + " `" + code.code() + "`: " + code.title())
+                .collect(Collectors.joining("\n"));
         return new OpenAPI()
                 .info(new Info()
                         .title("Fileswarm tracker")
                         .version("1")
-                        .description(DESCRIPTION.replace("GATEWAY", whereItIs))
+                        .description(DESCRIPTION
+                                .replace("SHARED_ERRORS", sharedErrors)
+                                .replace("GATEWAY", whereItIs))
+                        .extensions(Map.of(
+                                "x-shared-errors",
+                                Failures.shared().stream().map(ErrorCode::code).toList()))
                         .license(new License().name("Apache-2.0").identifier("Apache-2.0")))
                 .servers(List.of(new Server().url("/").description("This tracker")))
                 .components(new Components()

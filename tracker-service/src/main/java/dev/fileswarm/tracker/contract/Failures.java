@@ -11,6 +11,7 @@ import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,28 @@ class Failures implements GlobalOperationCustomizer {
     static final String PROBLEM_SCHEMA = "#/components/schemas/Problem";
     static final String PROBLEM_JSON = "application/problem+json";
 
+    private static final List<ErrorCode> OF_ANY_REQUEST = List.of(
+            ErrorCode.MALFORMED_REQUEST,
+            ErrorCode.UNKNOWN_PARAMETER,
+            ErrorCode.NOT_ACCEPTABLE,
+            ErrorCode.TOO_LARGE,
+            ErrorCode.WRONG_HOST,
+            ErrorCode.HEADERS_TOO_LARGE,
+            ErrorCode.TOO_MANY,
+            ErrorCode.STORE_UNAVAILABLE,
+            ErrorCode.INTERNAL);
+    private static final List<ErrorCode> OF_TOKEN = List.of(ErrorCode.NOT_SIGNED_IN, ErrorCode.TOKEN_EXPIRED);
+    private static final List<ErrorCode> OF_INPUT = List.of(
+            ErrorCode.VALIDATION_FAILED, ErrorCode.UNKNOWN_FIELD, ErrorCode.TOO_SLOW, ErrorCode.UNSUPPORTED_MEDIA_TYPE);
+
+    /** The problems that do not depend on what an operation does, by status. Swagger UI shows them once. */
+    static List<ErrorCode> shared() {
+        return Stream.of(OF_ANY_REQUEST, OF_TOKEN, OF_INPUT)
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingInt(code -> code.status().value()))
+                .toList();
+    }
+
     @Override
     public Operation customize(Operation operation, HandlerMethod handler) {
         Map<Integer, List<ErrorCode>> byStatus = codes(handler).stream()
@@ -40,26 +63,11 @@ class Failures implements GlobalOperationCustomizer {
     }
 
     private static Set<ErrorCode> codes(HandlerMethod handler) {
-        Set<ErrorCode> codes = EnumSet.of(
-                ErrorCode.MALFORMED_REQUEST,
-                ErrorCode.UNKNOWN_PARAMETER,
-                ErrorCode.NOT_ACCEPTABLE,
-                ErrorCode.TOO_LARGE,
-                ErrorCode.WRONG_HOST,
-                ErrorCode.HEADERS_TOO_LARGE,
-                ErrorCode.TOO_MANY,
-                ErrorCode.STORE_UNAVAILABLE,
-                ErrorCode.INTERNAL);
+        Set<ErrorCode> codes = EnumSet.copyOf(OF_ANY_REQUEST);
         // Where a token is not looked at, a bad one does no harm.
-        if (!handler.hasMethodAnnotation(SecurityRequirements.class))
-            codes.addAll(List.of(ErrorCode.NOT_SIGNED_IN, ErrorCode.TOKEN_EXPIRED));
+        if (!handler.hasMethodAnnotation(SecurityRequirements.class)) codes.addAll(OF_TOKEN);
         for (MethodParameter parameter : handler.getMethodParameters()) {
-            if (parameter.hasParameterAnnotation(RequestBody.class))
-                codes.addAll(List.of(
-                        ErrorCode.VALIDATION_FAILED,
-                        ErrorCode.UNKNOWN_FIELD,
-                        ErrorCode.TOO_SLOW,
-                        ErrorCode.UNSUPPORTED_MEDIA_TYPE));
+            if (parameter.hasParameterAnnotation(RequestBody.class)) codes.addAll(OF_INPUT);
             if (parameter.hasParameterAnnotation(RequestParam.class)) codes.add(ErrorCode.VALIDATION_FAILED);
             if (parameter.getParameterType() == PeerName.class) codes.add(ErrorCode.NAME_INVALID);
             if (parameter.getParameterType() == ContentId.class) codes.add(ErrorCode.BAD_CONTENT_ID);

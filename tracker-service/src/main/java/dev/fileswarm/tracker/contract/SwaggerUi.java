@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.resource.ResourceTransformerChain;
 import org.springframework.web.servlet.resource.TransformedResource;
 
-/** Replaces Swagger UI's start-up script, because springdoc's settings can neither open one section nor order its operations. */
+/** Replaces Swagger UI's start-up script, because springdoc's settings cannot open one section, order its operations or shorten them. */
 @NullMarked
 @Component
 class SwaggerUi implements SwaggerIndexTransformer {

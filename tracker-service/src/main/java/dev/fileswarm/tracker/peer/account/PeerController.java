@@ -116,7 +116,9 @@ class PeerController {
     @Operation(
             operationId = "registerPeer",
             summary = "Register a name",
-            description = "With a key, sign a challenge for the purpose `register`. The name then belongs to that key "
+            description = "Returns a `token` for the other operations. If the name is taken, choose another. A closed "
+                    + "tracker also needs `joinSecret`.\n\n"
+                    + "With a key, sign a challenge for the purpose `register`. The name then belongs to that key "
                     + "until it is deregistered, and registering it again signs in (200). A name without a key can "
                     + "read and send messages, cannot serve files, and expires after 24 hours without use. An ephemeral "
                     + "invitation appends a suffix to the name, so use the name in the response.")
