@@ -307,6 +307,29 @@ class WindowsTest(unittest.TestCase):
         write(WORK, {"src/a b": ""})
         return self.ben.run("link", WORK / "src/a b", status=3)
 
+    def test_a_folder_on_a_share_is_pushed_and_updated(self) -> None:
+        share = DRIVE.parent / "dosdevices/unc/server/share"
+        shutil.rmtree(share, ignore_errors=True)
+        write(share, {"plans/a.txt": "1"})
+        self.ben.run("push", r"\\server\share\plans")
+        self.ben.run("get", "benno/plans", "-o", r"\\server\share\copy")
+        write(share, {"plans/a.txt": "22"})
+        self.ben.run("push", r"\\server\share\plans")
+        self.ben.run("get", "benno/plans", "-o", r"\\server\share\copy")
+        self.assertEqual(contents(share / "plans"), contents(share / "copy"))
+
+    def test_a_checkout_runs_what_maven_has_built(self) -> None:
+        folder = WORK / "built"
+        shutil.copytree(CHECKOUT / "packaging/lib", folder / "packaging/lib")
+        launcher = [*WINE, "cmd", "/c", on_windows(Path(shutil.copy(CHECKOUT / "fileswarm.cmd", folder)))]
+        self.assertIn("mvn package", execute([*launcher, "--version"], status=1))
+        shutil.copytree(CHECKOUT / "peer-agent/target/lib", folder / "peer-agent/target/lib")
+        for jar in ("peer-agent/target/fileswarm-agent.jar", "tracker-service/target/fileswarm-tracker.jar"):
+            (folder / jar).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(CHECKOUT / jar, folder / jar)
+        self.assertRegex(execute([*launcher, "--version"]), r"^fileswarm [0-9.]+\n$")
+        self.assertIn("--bind", execute([*launcher, "tracker", "--help"]))
+
     def test_a_single_file_gets_a_name_that_windows_allows(self) -> None:
         self.anna.run("offer", write(self.linux, {"log-12:30.txt": "log"}) / "log-12:30.txt")
         self.ben.run("get", "log-12:30.txt", "--into", WORK / "single")
@@ -336,6 +359,7 @@ class WindowsTest(unittest.TestCase):
     def test_the_service_starts_at_login(self) -> None:
         dora = Machine(WORK / "Dora's home")  # Wine reads a batch file in one code page, whatever chcp says
         dora.run("join", self.tracker, "--name", "dora")
+        self.addCleanup(dora.run, "service", "uninstall")
         self.assertIn("active and starts at login", dora.run("service", "install"))
         key = [*WINE, "reg", "query", r"HKCU\Software\Microsoft\Windows\CurrentVersion\Run"]
         (script,) = re.findall(r'"(C:.*\.cmd)"', execute(key))

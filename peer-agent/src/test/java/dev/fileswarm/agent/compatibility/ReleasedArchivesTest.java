@@ -4,6 +4,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.bucket.s3.ServerBucket;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ class ReleasedArchivesTest {
     }
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void a_folder_archive_serves_its_versions_and_stays_an_archive() throws IOException {
         assertServesEveryVersion("nora");
 

@@ -5,6 +5,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.SECOND)
 @Order(1) // among the longest classes, so it starts first
+@Needs(Ability.FILE_MODES)
 class ReleasedArtifactsTest {
     private static final int CHUNK_BYTES = 256 * 1024;
 

@@ -4,6 +4,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.FOURTH)
+@Needs(Ability.FILE_MODES)
 class ReleasedAttachableTest {
     @TempDir
     Path folder;
@@ -62,6 +65,7 @@ class ReleasedAttachableTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void a_sidecar_at_the_kept_version_catches_up() throws Exception {
         Path pod = folder.resolve("milo/pod");
         Files.delete(pod.resolve("current"));

@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.artifact.WriterKey;
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -36,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.THIRD)
 @Order(1) // among the longest classes, so it starts first
+@Needs(Ability.FILE_MODES)
 class ReleasedFleetTest {
     private static final String MIRRORED_PATH = "/acme/tiny/resolve/main/weights";
     private static final String MIRRORED_TEXT = "from the hub\n";

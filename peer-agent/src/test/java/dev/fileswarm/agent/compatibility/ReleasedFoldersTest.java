@@ -4,6 +4,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.SIXTH)
+@Needs(Ability.FILE_MODES)
 class ReleasedFoldersTest {
     private static final int CHUNK_BYTES = 256 * 1024;
 

@@ -4,6 +4,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.EIGHTH)
+@Needs(Ability.FILE_MODES)
 class ReleasedHistoryTest {
     @TempDir
     Path folder;

@@ -5,6 +5,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases
+@Needs(Ability.FILE_MODES)
 class ReleasedHomeTest {
     private static final List<String> UNFINISHED = List.of("failed.bin", "partial.bin", "paused.bin", "running.bin");
 

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.compatibility;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.EIGHTH)
+@Needs(Ability.FILE_MODES)
 class ReleasedLinksTest {
     @TempDir
     Path folder;

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +44,7 @@ class ReleasedOutputTest {
     Release release;
 
     @Test
+    @Needs(Ability.FILE_MODES)
     void every_released_line_is_still_printed() throws Exception {
         folder = folder.toRealPath();
         ReleasedCluster cluster = new ReleasedCluster(release, folder, "dora", "finn", "hana", "edda");

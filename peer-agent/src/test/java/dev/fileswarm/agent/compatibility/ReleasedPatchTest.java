@@ -3,6 +3,8 @@ package dev.fileswarm.agent.compatibility;
 import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +42,7 @@ class ReleasedPatchTest {
 
     /** The patch has sparse and dense differences, and values of each width. */
     @Test
+    @Needs(Ability.FILE_MODES)
     void the_stored_patch_gives_the_whole_version() {
         cluster.startAgent("pia");
 

@@ -4,6 +4,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.FIFTH)
+@Needs(Ability.FILE_MODES)
 class ReleasedServersTest {
     /** The commands of the recording. */
     private static final String SERVER =

@@ -5,6 +5,8 @@ import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 class ReleasedSpareTest {
     @ParameterizedTest
     @Releases(from = Release.EIGHTH)
+    @Needs(Ability.FILE_MODES)
     void the_next_version_is_exact_and_the_former_one_is_pruned(Release release, @TempDir Path folder)
             throws Exception {
         ReleasedCluster cluster = new ReleasedCluster(release, folder, "greta", "hugo");

@@ -4,6 +4,8 @@ import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 @ParameterizedClass
 @Execution(ExecutionMode.CONCURRENT)
 @Releases(from = Release.FIFTH)
+@Needs(Ability.FILE_MODES)
 class ReleasedSuccessionTest {
     private static final String SUCCESSIONS = "/api/v1/peers/rita/successions";
 

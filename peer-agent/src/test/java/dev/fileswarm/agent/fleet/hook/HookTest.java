@@ -3,6 +3,8 @@ package dev.fileswarm.agent.fleet.hook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
 import java.util.Map;
@@ -36,6 +38,7 @@ class HookTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void a_missing_program_is_reported_with_the_path() throws Exception {
         assertThat(run("no-such-program", () -> false).orElseThrow())
                 .contains(
@@ -45,6 +48,7 @@ class HookTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void a_deleted_temporary_folder_is_named() {
         assertThat(Hook.withInheritedCause("failed", 1, Map.of("TMPDIR", path + "/gone")))
                 .contains("failed", "TMPDIR no longer exists");

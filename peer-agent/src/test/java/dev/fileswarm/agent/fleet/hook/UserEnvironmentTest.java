@@ -3,6 +3,8 @@ package dev.fileswarm.agent.fleet.hook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,7 @@ class UserEnvironmentTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void a_program_runs_under_the_users_limit_on_open_files_with_no_shell_above_it() throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder("/bin/sh", "-c", "echo $$ $(ulimit -Sn) ${FILESWARM_USER_OPEN_FILES-unset}");

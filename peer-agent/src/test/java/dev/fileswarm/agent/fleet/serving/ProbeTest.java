@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fileswarm.agent.fleet.hook.ActivatedVersion;
 import dev.fileswarm.agent.fleet.serving.state.Failure;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.process.Processes;
 import dev.fileswarm.agent.service.subscription.HealthCheck;
 import dev.fileswarm.protocol.name.Reference;
@@ -101,6 +103,7 @@ class ProbeTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void a_command_gets_the_version_and_reports_the_end_of_a_flood() throws Exception {
         assertThat(run("test $FILESWARM_VERSION_PATH = $PWD/versions/v2", 30)).isNull();
         assertThat(run("seq 200000; echo fswk1_abc >&2; exit 4", 30))

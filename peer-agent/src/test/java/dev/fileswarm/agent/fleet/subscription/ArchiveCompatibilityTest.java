@@ -1,8 +1,11 @@
 package dev.fileswarm.agent.fleet.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.TreeAgents;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.tracker.FakeTracker;
@@ -13,6 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** No earlier release may take an archive for a subscriber. */
+@Needs(Ability.SUBSCRIPTIONS)
 class ArchiveCompatibilityTest extends SubscriberFixture {
     @Test
     void the_command_refuses_an_earlier_tracker() throws Exception {

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.tracker.ContractSchemas;
@@ -40,6 +42,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** Builds requests from openapi/gateway.yaml, sends them to a real gateway, and holds the answers against that file. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
+@Needs(Ability.SYMBOLIC_LINKS)
 class GatewayContractTest {
     private static final JsonNode CONTRACT = YAMLMapper.shared().readTree(Path.of("..", "openapi", "gateway.yaml"));
     private static final ContractSchemas SCHEMAS = new ContractSchemas(CONTRACT);

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.tracker.artifact.FoundPaths;
@@ -50,6 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Pages, search, JSON, ZIP and WebDAV, at a gateway behind a proxy, with the token and with each kind of link. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
+@Needs(Ability.SYMBOLIC_LINKS)
 class GatewayGuestsTest {
     private static final String PROXY = "https://files.example/team";
     private static final String LAB = "/artifacts/anna/lab/v1/";

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.fleet.attach.channel.MessageChannel;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Health;
 import java.net.StandardProtocolFamily;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Needs(Ability.SUBSCRIPTIONS)
 class AgentConnectionTest implements Attacher.Listener {
     private final List<String> warnings = new CopyOnWriteArrayList<>();
 

@@ -8,6 +8,8 @@ import dev.fileswarm.agent.base.time.HandSetClock;
 import dev.fileswarm.agent.fleet.attach.channel.AttachPoint;
 import dev.fileswarm.agent.fleet.attach.channel.Message;
 import dev.fileswarm.agent.fleet.attach.channel.MessageChannel;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.EOFException;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Needs(Ability.SUBSCRIPTIONS)
 class ChannelServerTest {
     @TempDir
     Path folder;

@@ -8,6 +8,8 @@ import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
 import dev.fileswarm.agent.cli.home.DiskSettings;
 import dev.fileswarm.agent.cli.home.Home;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +38,7 @@ class AbandonedFoldersTest {
         "a/model, anna/model=a, abandoned",
         "a/model, ben/*=a, blocking"
     })
+    @Needs(Ability.SUBSCRIPTIONS)
     void a_folder_is_abandoned_unless_a_subscription_keeps_its_artifact_there(
             String place, String subscriptions, String expected) throws Exception {
         try (SubscribedFolder folder = SubscribedFolder.open(root.resolve(place), ArtifactId.parse("anna/model"))) {

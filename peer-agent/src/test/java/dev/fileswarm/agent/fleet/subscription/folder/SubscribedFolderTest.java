@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fileswarm.agent.TestIds;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.fleet.subscription.state.FolderRecord;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ class SubscribedFolderTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void saving_does_not_recreate_a_folder_that_has_gone_with_its_disk() throws Exception {
         try (SubscribedFolder folder = SubscribedFolder.open(path.resolve("srv"), ArtifactId.parse("anna/app"))) {
             Folders.deleteRecursively(folder.path());

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.fleet.subscription.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.time.HandSetClock;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.platform.usage.FolderLock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +28,7 @@ class VersionHoldsTest {
     }
 
     @Test
+    @Needs(Ability.SUBSCRIPTIONS)
     void the_grace_begins_when_a_version_is_first_seen_unlocked() {
         assertThat(staysAfter(Duration.ZERO)).isFalse();
         try (FolderLock _ = FolderLock.tryShared(version)) {

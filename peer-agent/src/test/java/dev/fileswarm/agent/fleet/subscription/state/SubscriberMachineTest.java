@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.fileswarm.agent.TestIds;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.subscription.Attachment;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single transitions. {@code RolloutSimulationTest} runs whole rollouts. */
+@Needs(Ability.SUBSCRIPTIONS)
 class SubscriberMachineTest {
 
     private static final Subscription.Live PLAIN = Subscription.of("anna/app", "/srv/app");
