@@ -50,6 +50,7 @@ class MainTest {
     }
 
     @Test
+    @Needs(Ability.POSIX_NAMES)
     void a_word_that_begins_with_an_at_sign_is_not_read_from_a_file() throws IOException {
         Path secret = Files.writeString(folder.resolve("secret"), "hunter2");
 

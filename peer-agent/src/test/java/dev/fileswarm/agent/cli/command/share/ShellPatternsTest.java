@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli.command.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.CommandLineRunner;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,7 @@ class ShellPatternsTest {
             b/private,        nothing
             """)
     void a_path_into_the_folder_is_left_out_unless_the_pattern_matches_as_it_stands(String pattern, String leftOut) {
+        if (pattern.startsWith("link/")) Needs.Condition.assume(Ability.SYMBOLIC_LINKS);
         String listed =
                 run("push", "a", "--dry-run", "--json", "--exclude", pattern.replace("$PWD", folder.toString()));
 
