@@ -1,6 +1,7 @@
 """The cluster under test: closed, on HTTPS, and with links that are slow enough for faults to hit transfers."""
 
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from pathlib import Path
 
 from history import History
@@ -12,7 +13,7 @@ LINK_MBIT = 40
 
 
 class Cluster:
-    def __init__(self, folder: Path, launcher: Path, history: History, mongod: Path | None) -> None:
+    def __init__(self, folder: Path, launcher: Path, history: History, mongod: Path | None, earlier: Path | None) -> None:
         self.history = history
         self._lab = lab = Lab(Network(1), folder, launcher, history)
         self.store = ReplicaSet([Mongod(lab, self._new_host(), mongod) for _ in range(3)]) if mongod else None
@@ -21,7 +22,8 @@ class Cluster:
         self.publishers = [Machine(lab, self._new_host(), name) for name in ("anna", "ben")]
         self.subscribers = [Machine(lab, self._new_host(), f"web-{n}") for n in (1, 2, 3)]
         self.reader = Machine(lab, self._new_host(), "reader")
-        self.machines = [*self.publishers, *self.subscribers, self.reader]
+        self.earlier = Machine(replace(lab, launcher=earlier), self._new_host(), "earlier") if earlier else None
+        self.machines = [*self.publishers, *self.subscribers, self.reader, *filter(None, [self.earlier])]
         self.nodes: list[Node] = [*(self.store.members if self.store else []), *self.trackers, *self.machines]
         self._spare_host = self._new_host()
         self._newcomers: list[Machine] = []

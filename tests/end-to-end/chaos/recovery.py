@@ -7,14 +7,15 @@ from pathlib import Path
 import content
 from cluster import Cluster
 from nodes import TIMEOUT_SECONDS, Failure, Machine
+from team import Team
 from traffic import HOOK_FILE, KEPT_VERSIONS, Artifact, Traffic
 
 TEMPORARY_NAMES = ("*.tmp", "*.part", "*.part.map")
 
 
 class Recovery:
-    def __init__(self, cluster: Cluster, traffic: Traffic) -> None:
-        self._cluster, self._traffic = cluster, traffic
+    def __init__(self, cluster: Cluster, traffic: Traffic, team: Team) -> None:
+        self._cluster, self._traffic, self._team = cluster, traffic, team
         self._tags: dict[Artifact, int] = {}
 
     def await_subscribers(self) -> None:
@@ -35,6 +36,7 @@ class Recovery:
             artifact.model.check_tag(version, start, cluster.history.now(), "the healed cluster")
             newcomer.must("unsubscribe", artifact.reference)
         newcomer.must("stop")
+        self._await_none(self._team.unsettled)
         self._await_none(lambda: (f"litter is left: {path}" for path in self._litter()))
 
     def _await_none(self, problems: Callable[[], Iterator[str]]) -> None:
@@ -83,6 +85,8 @@ class Recovery:
     def _litter(self) -> Iterator[Path]:
         artifacts = self._traffic.artifacts
         for machine in self._cluster.machines:
+            if machine is self._cluster.earlier:
+                continue
             yield from _other_than(machine.folder / "files", *(artifact.name for artifact in artifacts))
             for pattern in TEMPORARY_NAMES:
                 # The cache of indexes resumes its partial files, and evicts them by age.
