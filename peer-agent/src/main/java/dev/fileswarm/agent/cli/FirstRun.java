@@ -42,6 +42,10 @@ final class FirstRun {
     private boolean askTracker() {
         if (new Invocation(surroundings, options).trackers().isNamed()) return true;
         String here = TrackerAddress.DEFAULT.url();
+        surroundings
+                .err()
+                .println(
+                        "If your team has no tracker yet, run \"fileswarm tracker\" in another terminal. It prints the join link.");
         while (true) {
             Optional<String> link = surroundings.answers().ask("Join link or tracker address [" + here + "]: ");
             if (link.isEmpty()) return false;

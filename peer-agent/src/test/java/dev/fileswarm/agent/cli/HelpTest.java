@@ -141,7 +141,11 @@ class HelpTest {
             send notes.txt bob@a.org   | share the file: fileswarm offer notes.txt --readers NAME
             send .                     | share the folder: fileswarm push . --readers NAME; for every machine: fileswarm push .
             send                       | share a file: fileswarm offer FILE --readers NAME; send text: fileswarm message NAME TEXT
-            rsync . to bob             | publish each change: fileswarm push . --watch --readers bob; receive the changes: fileswarm subscribe OWNER/NAME --into DIR
+            clone anna/docs            | fileswarm get anna/docs
+            restore notes.txt          | list its earlier states: fileswarm versions notes.txt; take back the last version: fileswarm rollback NAME
+            history                    | list its earlier states: fileswarm versions PATH; take back the last version: fileswarm rollback NAME
+            start                      | commands start the agent when they need it; start a tracker: fileswarm tracker; run the agent in this terminal: fileswarm peer
+            rsync . to bob             | keep it the same everywhere: fileswarm sync . --with bob; or only publish each change: fileswarm push . --watch --readers bob; receive the changes: fileswarm subscribe OWNER/NAME --into DIR
             """)
     @Needs(Ability.POSIX_PROGRAMS)
     void an_unknown_command_leads_to_one_that_can_be_pasted(String line, String advice) throws IOException {

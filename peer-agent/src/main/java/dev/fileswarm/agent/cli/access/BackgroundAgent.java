@@ -11,7 +11,6 @@ import dev.fileswarm.agent.cli.home.HomeOwner;
 import dev.fileswarm.agent.cli.output.ErrorLines;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.Surroundings;
-import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.platform.process.Processes;
@@ -78,7 +77,7 @@ public final class BackgroundAgent {
             SharedHome.refuse(invocation.home());
             invocation.requireOwnProcess();
             if (invocation.isJob()) throw new InterruptedException(); // only a signal ends the agent of a job
-            String name = invocation.config().name().orElseThrow(() -> noName(invocation));
+            String name = invocation.config().name().orElseThrow(() -> FirstSteps.noName(invocation));
             SignedOut.refuse(invocation);
             Optional<String> service = service(invocation);
             if (service.isPresent()) {
@@ -118,22 +117,6 @@ public final class BackgroundAgent {
     /** Whether a call failed because its agent has exited. */
     public static boolean hasEnded(IOException failure) {
         return failure instanceof AgentEndedException || failure instanceof ConnectException;
-    }
-
-    static CommandFailure noName(Invocation invocation) {
-        return new CommandFailure(
-                ErrorCode.NOT_SIGNED_IN, "you are not registered at a tracker yet", howToGetName(invocation));
-    }
-
-    public static Advice howToGetName(Invocation invocation) {
-        return register(invocation)
-                .and("; if you have a join link, first run: ")
-                .command("join 'LINK'");
-    }
-
-    public static Advice register(Invocation invocation) {
-        String name = OwnName.suggested(invocation.surroundings().environment());
-        return Advice.ofCommand("register " + name).and(" (or any other name)");
     }
 
     /** Starts one that serves as soon as this process's own has ended, and does not wait for it. */

@@ -73,10 +73,7 @@ public final class Member {
                 ErrorCode.NOT_SIGNED_IN,
                 "you have not joined a tracker yet",
                 "no tracker is running on this machine",
-                Advice.of("join one: ")
-                        .command("join 'LINK'")
-                        .and("; or start one: ")
-                        .command("tracker"));
+                FirstSteps.JOIN_OR_START);
     }
 
     /** Makes a call in this peer's name. */
@@ -98,7 +95,7 @@ public final class Member {
 
     /** The name of this home's peer; a failure that says how to get one where it has none. */
     public PeerName requireName() {
-        return name().orElseThrow(() -> BackgroundAgent.noName(invocation));
+        return name().orElseThrow(() -> FirstSteps.noName(invocation));
     }
 
     public Optional<PeerName> name() {

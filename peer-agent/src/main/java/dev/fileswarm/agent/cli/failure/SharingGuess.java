@@ -91,8 +91,10 @@ final class SharingGuess {
 
     private Advice howToSync() {
         if (folders.isEmpty()) readers.clear(); // the words may be a mistyped folder
-        return withReaders(
-                        "publish each change", "push " + (folders.isEmpty() ? "DIR" : folders.getFirst()) + " --watch")
+        String folder = folders.isEmpty() ? "DIR" : folders.getFirst();
+        return Advice.of("keep it the same everywhere: ")
+                .command("sync " + folder + " --with " + (readers.isEmpty() ? "NAME" : String.join(",", readers)))
+                .and(withReaders("; or only publish each change", "push " + folder + " --watch"))
                 .and("; receive the changes: ")
                 .command("subscribe OWNER/NAME --into DIR");
     }

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.failure;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.access.FirstSteps;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
@@ -68,12 +69,7 @@ final class TrackerFailures {
         Advice cached = Files.exists(invocation.home().file(HomeFile.TABLE))
                 ? Advice.of("; see the last known files: ").command("list --cached")
                 : Advice.NONE;
-        if (!invocation.trackers().isNamed())
-            return Advice.of("join one: ")
-                    .command("join 'LINK'")
-                    .and("; or start one: ")
-                    .command("tracker")
-                    .and(cached);
+        if (!invocation.trackers().isNamed()) return FirstSteps.JOIN_OR_START.and(cached);
         return Advice.of(gone.whatToCheck()).and(cached);
     }
 

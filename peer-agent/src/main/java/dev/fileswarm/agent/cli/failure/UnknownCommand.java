@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.shell.ShellLine;
 import dev.fileswarm.agent.cli.values.NearestWord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -36,15 +37,35 @@ public final class UnknownCommand {
     static CommandFailure of(List<String> line, Surroundings surroundings) {
         List<String> words = GlobalOptions.withoutValueOptions(line); // advice adds them again
         String word = words.getFirst();
-        Optional<Advice> sharing = SharingGuess.adviceFor(words, surroundings.workingFolder());
-        if (sharing.isPresent()) {
-            String command = sharing.get().commands().getFirst().name();
-            return CommandFailure.usage(didYouMean(word, command), sharing.get());
+        Optional<Advice> choices =
+                SharingGuess.adviceFor(words, surroundings.workingFolder()).or(() -> choicesFor(words));
+        if (choices.isPresent()) {
+            String command = choices.get().commands().getFirst().name();
+            return CommandFailure.usage(didYouMean(word, command), choices.get());
         }
         return switch (OldWords.meaningOf(ShellLine.ofWords(words))) {
             case OldWords.Run old -> corrected(word, old.arguments());
             case OldWords.Explained explained -> CommandFailure.usage(Printable.of(explained.why()), LIST_COMMANDS);
             case null -> mistyped(words, surroundings);
+        };
+    }
+
+    /** For other programs' words that can mean several commands here. */
+    private static Optional<Advice> choicesFor(List<String> words) {
+        String path =
+                words.size() == 2 && !words.get(1).matches("-.*|.*(#|://).*") ? ShellWord.of(words.get(1)) : "PATH";
+        return switch (words.getFirst().toLowerCase(Locale.ROOT)) {
+            case "restore", "history", "undo" ->
+                Optional.of(Advice.of("list its earlier states: ")
+                        .command("versions " + path)
+                        .and("; take back the last version: ")
+                        .command("rollback NAME"));
+            case "start" ->
+                Optional.of(Advice.of("commands start the agent when they need it; start a tracker: ")
+                        .command("tracker")
+                        .and("; run the agent in this terminal: ")
+                        .command("peer"));
+            default -> Optional.empty();
         };
     }
 

@@ -6,8 +6,8 @@ import dev.fileswarm.agent.artifact.Handover;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Enrollment;
+import dev.fileswarm.agent.cli.access.FirstSteps;
 import dev.fileswarm.agent.cli.access.SignedOut;
 import dev.fileswarm.agent.cli.access.StatusReporter;
 import dev.fileswarm.agent.cli.access.TrackerWait;
@@ -197,7 +197,7 @@ public final class JoinCommand extends Command {
         // A member forgets the invitation unused, and a machine that was removed joins again.
         if (hasName && Enrollment.isPending(config()) && !SignedOut.is(invocation()))
             Enrollment.register(invocation(), member().requireName());
-        if (!hasName) output().note(Advice.of("next, register a name: ").and(BackgroundAgent.register(invocation())));
+        if (!hasName) output().note(Advice.of("next, register a name: ").and(FirstSteps.register(invocation())));
         return Map.of();
     }
 

@@ -6,7 +6,7 @@ import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.bucket.archive.Buckets;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.FirstSteps;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.MetricsAddress;
@@ -246,7 +246,7 @@ final class Examination {
                             "credential",
                             "this home has no name at a tracker yet",
                             "a name is needed to share and download",
-                            BackgroundAgent.howToGetName(invocation))
+                            FirstSteps.howToGetName(invocation))
                     .onTerminal("not registered");
         }
         if (tracker == null)

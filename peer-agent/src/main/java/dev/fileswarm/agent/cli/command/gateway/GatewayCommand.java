@@ -1,7 +1,7 @@
 package dev.fileswarm.agent.cli.command.gateway;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
-import dev.fileswarm.agent.cli.access.BackgroundAgent;
+import dev.fileswarm.agent.cli.access.FirstSteps;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.agent.AgentCommand;
@@ -64,7 +64,7 @@ public final class GatewayCommand extends AgentCommand {
             throw new CommandFailure(
                     ErrorCode.NOT_SIGNED_IN,
                     "you are not registered at a tracker yet",
-                    BackgroundAgent.howToGetName(invocation()));
+                    FirstSteps.howToGetName(invocation()));
         }
         Optional<AgentService> running = agent().running();
         return running.isEmpty() ? runAgent(null, null, Optional.of(settings)) : startIn(running.get(), settings);

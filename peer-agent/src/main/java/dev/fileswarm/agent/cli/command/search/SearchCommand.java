@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Lacking;
 import dev.fileswarm.agent.cli.output.Table;
@@ -97,7 +98,9 @@ public final class SearchCommand extends Command implements Lacking {
                 && ArtifactRows.show(
                         this, artifacts, filter.words(), filter.owner(), limit, version -> matches(version, filter));
         Table table = FileRows.table(output(), found.rows());
-        if (!(hasArtifacts || inFolders.hasRows()) || table.size() > 0) table.print("no file matches");
+        boolean hasOthers = hasArtifacts || !inFolders.found().items().isEmpty();
+        if (!hasOthers || table.size() > 0) table.print("no file matches");
+        if (!hasOthers && table.size() == 0 && filter.words() != null && !output().isJson()) noteHowWordsMatch();
         if (inFolders.hasRows() && table.size() > 0) output().line("");
         inFolders.print();
         FileRows.noteAgentless(output(), found.rows());
@@ -114,6 +117,15 @@ public final class SearchCommand extends Command implements Lacking {
         }
         output().result(result);
         return ExitStatus.OK;
+    }
+
+    private void noteHowWordsMatch() {
+        String pattern = "*" + words.getFirst().replaceAll("[*?\\[\\]\\\\]", "") + "*";
+        output().note(Advice.of(
+                        "a word matches only the start of a word in a name; to look inside the names of a folder: ")
+                .command("ls OWNER/NAME --include " + ShellWord.printable(pattern))
+                .and("; all offered files: ")
+                .command("list --all"));
     }
 
     private boolean matches(ArtifactVersion version, OfferFilter filter) {

@@ -46,7 +46,7 @@ class SearchPathsTest {
     void a_terminal_gets_whole_paths_and_a_pipe_only_if_it_asks() {
         var piped = anna.run("search", "blot");
 
-        assertThat(piped.out()).isEqualTo("no file matches\n");
+        assertThat(piped.out()).isEmpty();
         assertThat(piped.err()).contains("--paths");
         assertThat(anna.run("search", "blot", "--json").out()).doesNotContain("path");
         assertThat(List.of(
