@@ -8,10 +8,12 @@ import dev.fileswarm.agent.history.store.VersionStep;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.history.DeletedFile;
+import dev.fileswarm.protocol.content.ContentId;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 record MissingFile(
         TreeEntry.File file, long version, @Nullable Instant time) {
-    /** Returns those that can be restored, in index order. */
+    /** Returns those that can be restored, in index order. A file that was renamed is not missing. */
     static List<MissingFile> findIn(FolderStatus folder, HeldFiles held) {
         Path root = Path.of(folder.path());
         FolderStatus.Part part = folder.parts().getFirst();
@@ -35,9 +37,12 @@ record MissingFile(
         Predicate<TreeEntry.File> isMissing = file -> selection.selects(file)
                 && Files.notExists(PathNames.current().locate(root, file.path()), LinkOption.NOFOLLOW_LINKS)
                 && held.has(file);
+        Map<ContentId, Long> arrivals = findArrivals(root, held);
         Map<String, MissingFile> byPath = new TreeMap<>(TreePaths::compare);
         for (KeptFile kept : held.records().files()) {
-            if (kept.reason() == KeptFile.Reason.DELETED && isMissing.test(kept.file()))
+            boolean isRenamed =
+                    kept.version() > 0 && arrivals.getOrDefault(kept.file().content(), 0L) > kept.version();
+            if (kept.reason() == KeptFile.Reason.DELETED && !isRenamed && isMissing.test(kept.file()))
                 byPath.put(
                         kept.path(),
                         new MissingFile(kept.file(), kept.version(), Instant.ofEpochMilli(kept.timeMillis())));
@@ -50,6 +55,24 @@ record MissingFile(
                         new MissingFile(file, steps.getLast().version().number(), null));
         }
         return List.copyOf(byPath.values());
+    }
+
+    /** For each content, the last version that has added it under a name that the folder still has. Empty files are all alike. */
+    private static Map<ContentId, Long> findArrivals(Path root, HeldFiles held) {
+        Map<String, Long> added = new HashMap<>();
+        for (VersionStep step : held.records().steps())
+            step.undo().forEach((path, former) -> {
+                if (former.isEmpty()) added.put(path, step.version().number());
+            });
+        Map<ContentId, Long> arrivals = new HashMap<>();
+        for (TreeEntry.File file : held.timeline().lastFiles()) {
+            Long version = added.get(file.path());
+            if (version != null
+                    && file.sizeBytes() > 0
+                    && Files.exists(PathNames.current().locate(root, file.path())))
+                arrivals.merge(file.content(), version, Math::max);
+        }
+        return arrivals;
     }
 
     DeletedFile describe() {

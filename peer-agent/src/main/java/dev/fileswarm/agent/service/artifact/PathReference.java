@@ -18,18 +18,19 @@ public record PathReference(Reference version, String path) {
         return new PathReference(version, "");
     }
 
-    /** Empty unless the text is {@code OWNER/NAME[:VERSION]/} and a path, which may be empty. */
+    /** Empty unless the text is {@code OWNER/NAME[:VERSION]/} or {@code NAME:VERSION/}, and a path, which may be empty. */
     public static Optional<PathReference> tryParse(String text) {
         List<String> names = List.of(text.split("/", -1));
-        if (names.size() < 3) return Optional.empty();
+        int leading = names.getFirst().contains(":") ? 1 : 2;
+        if (names.size() <= leading) return Optional.empty();
         List<String> path = names.stream()
-                .skip(2)
+                .skip(leading)
                 .filter(name -> !name.isEmpty() && !name.equals("."))
                 .toList();
         if (path.contains("..")) return Optional.empty();
         try {
-            return Optional.of(
-                    new PathReference(Reference.parse(names.get(0) + "/" + names.get(1)), String.join("/", path)));
+            return Optional.of(new PathReference(
+                    Reference.parse(String.join("/", names.subList(0, leading))), String.join("/", path)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.cli.access.LimitOptions;
+import dev.fileswarm.agent.cli.access.LocalPath;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
 import dev.fileswarm.agent.cli.command.OptionGroup;
@@ -59,7 +60,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Downloads from all machines that have the data and verifies every chunk. If no machine has it, get waits for one. Run the same command again to resume an interrupted download. A folder that holds another version of the artifact is updated in place.",
             "",
-            "This machine keeps the files that pushes and updates replace or delete. To get one back, find its version with \"fileswarm versions OWNER/NAME/PATH\".",
+            "This machine keeps the files that pushes and updates replace or delete. \"get --history PATH\" brings back what was deleted from a working copy. For an earlier state of a file, find its version with \"fileswarm versions OWNER/NAME/PATH\".",
             "",
             "Examples:",
             "  fileswarm get big.iso",
@@ -68,6 +69,7 @@ import picocli.CommandLine.Parameters;
             "  fileswarm get anna/model:v3 --include '*.json'",
             "  fileswarm get anna/docs/protocols/blot.md",
             "  fileswarm get anna/paper:v3/draft.md --into paper --force",
+            "  fileswarm get --history paper/figures",
             "  fileswarm get 3f2a91c0 -o ~/Downloads/copy.iso",
             "  fileswarm get film.mkv --chunks 0,2,5-9",
             "  fileswarm get big.iso --from alice",
@@ -181,6 +183,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         options.validate();
         requireCompatibleOptions();
         limits.requireSense();
+        if (restoresDeletedPath()) return ExitStatus.OK;
         Destination destination = Destination.of(surroundings(), into, outputPath);
         boolean mayAsk = !dryRun && !background;
         GetQueue.Transfer toTarget = new ConflictChoice(invocation(), prepared(destination), options.keepBoth, mayAsk);
@@ -196,6 +199,22 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
             throw new CommandFailure(
                     ErrorCode.INTERRUPTED, "interrupted", Advice.toRepeat("run the same command again to resume"));
         }
+    }
+
+    /** Returns false unless the only operand of {@code --history} is a path in a working copy. A content id is none. */
+    private boolean restoresDeletedPath() throws AgentException, IOException, InterruptedException {
+        String operand = operands.getFirst();
+        if (!options.history
+                || operands.size() > 1
+                || into != null
+                || outputPath != null
+                || operand.matches("[0-9a-f]{8,}.*")) return false;
+        Optional<LocalPath> local = LocalPath.ofOperand(invocation(), operand);
+        if (local.isEmpty()) return false;
+        GetResult result = new DeletedPath(invocation(), local.get(), operand).restore();
+        result.print(output());
+        output().result(result.fields());
+        return true;
     }
 
     private void requireCompatibleOptions() {

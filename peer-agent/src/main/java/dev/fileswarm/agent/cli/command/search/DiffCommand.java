@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.access.LocalPath;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -26,9 +27,11 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -44,22 +47,29 @@ import picocli.CommandLine.Parameters;
         description = "List the files that were added, changed or removed between two versions",
         footer = {
             "",
-            "Without --patch, downloads only the two indexes. OWNER/NAME:VERSION/PATH compares one path. To compare a local folder with a version, use verify.",
+            "Without --patch, downloads only the two indexes. OWNER/NAME:VERSION/PATH compares one path. A path in a working copy, alone, shows the last pushed change to it. To compare a local folder with a version, use verify.",
             "",
             "Examples:",
             "  fileswarm diff anna/model:v6 anna/model:v7",
             "  fileswarm diff --patch anna/paper:v3/draft.md anna/paper",
+            "  fileswarm diff --patch ./draft.md",
             "  fileswarm diff model:stable model --include '*.json'"
         })
 public final class DiffCommand extends Command {
     @Parameters(
             index = "0",
+            arity = "0..1",
             paramLabel = "OLD",
-            description = "The version to compare from: [OWNER/]NAME[:VERSION or :TAG].")
-    String oldReference = "";
+            description = "The version to compare from: [OWNER/]NAME[:VERSION or :TAG], or a path in a working copy.")
+    String oldReference = ".";
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "The version to compare to; may be of another artifact.")
-    String newReference = "";
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NEW",
+            description = "The version to compare to; may be of another artifact.")
+    @Nullable
+    String newReference;
 
     @Option(names = "--patch", description = "Show the changed lines of text files, as git apply takes them.")
     boolean patch;
@@ -81,8 +91,10 @@ public final class DiffCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         PathFilter filter = patterns.filter();
-        PathReference from = ArtifactLookup.parseWithPath(oldReference);
-        PathReference to = ArtifactLookup.parseWithPath(newReference);
+        List<PathReference> sides =
+                newReference == null ? lastChange() : List.of(parse(oldReference), parse(newReference));
+        PathReference from = sides.getFirst();
+        PathReference to = sides.getLast();
         String typed = from.path().isEmpty() ? to.path() : from.path();
         if (!to.path().isEmpty() && !to.path().equals(typed))
             throw CommandFailure.usage("the two versions have different paths", "name the same path, or only one");
@@ -113,6 +125,37 @@ public final class DiffCommand extends Command {
             }
         }
         return ExitStatus.OK;
+    }
+
+    private PathReference parse(String operand) throws AgentException, IOException, InterruptedException {
+        return LocalPath.ofOperand(invocation(), operand)
+                .map(LocalPath::inOwnVersion)
+                .orElseGet(() -> ArtifactLookup.parseWithPath(operand));
+    }
+
+    /** The last two states that history has of the only operand. */
+    private List<PathReference> lastChange() throws AgentException, IOException, InterruptedException {
+        PathReference source = LocalPath.ofOperand(invocation(), oldReference)
+                .map(LocalPath::inTag)
+                .or(() -> PathReference.tryParse(oldReference)
+                        .or(() -> ArtifactLookup.tryParse(oldReference).map(PathReference::ofRoot))
+                        .filter(_ -> !oldReference.contains(":")))
+                .orElseThrow(() -> CommandFailure.usage(
+                        "diff needs two versions, or a path in a working copy", Advice.ofCommand("diff OLD NEW")));
+        List<PathReference> states =
+                agent().call(agent -> agent.history().revisions(source.version(), source.path())).stream()
+                        .flatMap(revision -> Stream.ofNullable(revision.version()))
+                        .map(version -> new PathReference(version.reference(), source.path()))
+                        .distinct()
+                        .limit(2)
+                        .toList();
+        if (states.size() < 2)
+            throw new CommandFailure(
+                    ErrorCode.NOT_IN_HISTORY,
+                    "this machine's history has no earlier state of " + Printable.escaped(oldReference),
+                    Advice.of("to see the edits that are not pushed yet: ").command("status"));
+        history = true;
+        return states.reversed();
     }
 
     private ArtifactLookup.Indexed fetchIndex(Reference version)

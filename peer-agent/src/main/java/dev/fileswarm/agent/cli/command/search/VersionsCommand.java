@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.search;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
+import dev.fileswarm.agent.cli.access.LocalPath;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -43,12 +45,16 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  fileswarm versions anna/model",
             "  fileswarm versions anna/paper/draft.md",
+            "  fileswarm versions ./draft.md",
             "  fileswarm versions model --limit 5 --json"
         })
 public final class VersionsCommand extends Command {
     private static final int MAX_NOTED = 20;
 
-    @Parameters(index = "0", paramLabel = "REF", description = "[OWNER/]NAME, or OWNER/NAME/PATH.")
+    @Parameters(
+            index = "0",
+            paramLabel = "REF",
+            description = "[OWNER/]NAME, OWNER/NAME/PATH, or a path in a working copy.")
     String name = "";
 
     @Option(
@@ -80,8 +86,11 @@ public final class VersionsCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (limit < 1) throw CommandFailure.usage("invalid --limit " + limit, "use a number from 1");
-        PathReference source = ArtifactLookup.parseWithPath(name);
-        if (history || PathReference.tryParse(name).isPresent()) {
+        Optional<PathReference> local = LocalPath.ofOperand(invocation(), name).map(LocalPath::inTag);
+        PathReference source = local.orElseGet(() -> ArtifactLookup.parseWithPath(name));
+        if (history
+                || !source.path().isEmpty()
+                || (local.isEmpty() && PathReference.tryParse(name).isPresent())) {
             RevisionRows.print(
                     output(),
                     source.path(),
