@@ -53,7 +53,8 @@ record Deletions(List<Integer> files, long sinceMillis) {
         List<Integer> gone = new ArrayList<>(nowMillis - sinceMillis > MEMORY.toMillis() ? List.of() : files);
         if (!gone.isEmpty())
             changes.get().forEach(pair -> {
-                if (pair.former() == null && pair.next() instanceof TreeEntry.File file) gone.remove(hashOf(file));
+                if (pair.former() == null && pair.next() instanceof TreeEntry.File file)
+                    gone.remove(Integer.valueOf(hashOf(file)));
             });
         long since = gone.isEmpty() ? nowMillis : sinceMillis;
         dropped.stream()

@@ -216,13 +216,21 @@ final class SyncReceiver implements SyncedFolder.StateHolder {
         return isLost && System.nanoTime() - lostNanos >= timing.skipNanos();
     }
 
+    static String describeLost(String pusher, long version) {
+        return pusher + " has pushed v" + version + ", and no machine that is online has it";
+    }
+
     /** The advice of a download is for a person who has typed {@code get}. */
     private AgentException explain(AgentException failure) {
         WatchRecord.Settings settings = record.get().settings();
         if (failure.is(ErrorCode.NO_SOURCE))
             return failure.reworded(
-                    pusher + " has pushed v" + behind + ", and no machine that is online has it",
-                    Advice.of("it arrives when " + pusher + " is back"));
+                    describeLost(pusher, Objects.requireNonNullElse(behind, lost)),
+                    Advice.of(
+                            "it arrives when " + pusher + " is back"
+                                    + (get().role() == SyncRole.READER
+                                            ? ""
+                                            : "; your edits wait for about two minutes, and then go to the writers that are online")));
         if (failure.is(ErrorCode.FILE_EXISTS))
             return failure.reworded(failure.getMessage(), Advice.of("the sync goes on when they are closed"));
         if (failure.kind() == AgentException.Kind.NOT_FOUND && !failure.is(ErrorCode.FILE_NOT_FOUND))

@@ -91,17 +91,24 @@ final class SyncStart {
                     "remove \"history-size\" from the settings, and restart the agent");
         if (path.getParent() == null || (Files.exists(path) && !Files.isDirectory(path)))
             throw ErrorCode.FILE_REFUSED.exception(
-                    path + " is not a folder that can be synced", "name a folder other than the root");
+                    path + " is not a folder that can be synced",
+                    path.getParent() == null
+                            ? "name a folder other than the root"
+                            : "name the folder that has this file");
         if (parts.publisher().isSubscribed(path))
             throw ErrorCode.FILE_REFUSED.exception(path + " belongs to a subscription", "choose another folder");
         for (WatchRecord other : others) {
             Path watched = other.settings().folder();
             boolean isSameTag = other.settings().target().equals(settings.target());
             boolean overlaps = watched.startsWith(path) || path.startsWith(watched);
-            if (isSameTag ? watched.equals(path) : !overlaps) continue;
+            boolean hasMoved = other.sync() != null && Files.notExists(watched);
+            if (isSameTag ? watched.equals(path) || hasMoved : !overlaps) continue;
             throw ErrorCode.FILE_REFUSED.exception(
                     watched + " is already " + (other.sync() == null ? "watched for " : "synced with ")
-                            + other.settings().target(),
+                            + other.settings().target()
+                            + (overlaps && !watched.equals(path)
+                                    ? ", and one such folder cannot be inside another"
+                                    : ""),
                     Advice.of("choose another folder or name, or end that first: ")
                             .command("withdraw " + ShellWord.of(watched.toString())));
         }
@@ -123,7 +130,12 @@ final class SyncStart {
         long present = role == SyncRole.WRITER && hasFiles() ? countFiles() : 0;
         if (version == null) return new SyncPreview(settings.target(), role, true, false, 0, present, 0);
         if (!hasFiles()) return new SyncPreview(settings.target(), role, false, false, version.files(), 0, 0);
-        UpdatePreview update = parts.sync().estimates().preview(folder.requestFor(version, role, PATIENCE), listener);
+        UpdatePreview update;
+        try {
+            update = parts.sync().estimates().preview(folder.requestFor(version, role, PATIENCE), listener);
+        } catch (AgentException e) {
+            throw explain(e, version);
+        }
         TreeChanges changes = update.changes();
         long extra = present
                 - changes.removed().count()
@@ -141,6 +153,15 @@ final class SyncStart {
                         ? 0
                         : Math.max(0, extra) + update.keptEdits().changed().count() + conflicts,
                 conflicts);
+    }
+
+    private static AgentException explain(AgentException failure, ArtifactVersion wanted) {
+        if (!failure.is(ErrorCode.NO_SOURCE)) return failure;
+        return failure.reworded(
+                SyncReceiver.describeLost(wanted.pushedBy(), wanted.number()),
+                Advice.of("repeat this when " + wanted.pushedBy()
+                                + " is back; a sync that runs already goes on by itself: ")
+                        .command("status"));
     }
 
     /** The files that a push would take. Reads none. */
@@ -181,7 +202,7 @@ final class SyncStart {
                 state.set(folder.follow(ancestry.get(), version, state, PATIENCE, listener)
                         .state());
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.NOT_CURRENT) || !request.keepsBoth()) throw e;
+            if (!e.is(ErrorCode.NOT_CURRENT) || !request.keepsBoth()) throw explain(e, version);
             folder.update(version, /* role= */ null, PATIENCE, listener);
         }
         WatchRecord.LastPush base = new WatchRecord.LastPush(

@@ -32,7 +32,14 @@ record WatchGuard(WatchParts parts, WatchRecord watch) {
                     settings.link() + " now leads to " + settings.destination(),
                     Advice.of("to push and watch that: ").command(settings.command()));
         if (!isInPlace(watch.settings().folder()))
-            throw ErrorCode.FILE_NOT_FOUND.exception("the path is missing, or has become a link", toEnd);
+            throw ErrorCode.FILE_NOT_FOUND.exception(
+                    "the path is missing, or has become a link",
+                    watch.sync() == null
+                            ? toEnd
+                            : Advice.of("if you have moved or deleted it: ")
+                                    .command("sync NEW-PATH " + ShellWord.of(settings.target()))
+                                    .and("; ")
+                                    .and(toEnd));
     }
 
     /** This also wakes an automounter, and accepts the Btrfs subvolumes that release 0.7.0 has recorded as mounts. */

@@ -37,7 +37,8 @@ public record SyncChange(
     public String summary() {
         long count = added + changed + removed;
         String verb = count == added ? " added " : count == removed ? " deleted " : " changed ";
-        String files = new PathList(count, paths).names();
+        String files = new PathList(count, paths).names()
+                + (removed > 0 && removed < count ? " (" + removed + " deleted or renamed)" : "");
         return by.isEmpty()
                 ? "a rollback to v" + version + verb + files
                 : String.join(", ", by) + verb + files + " in v" + version;

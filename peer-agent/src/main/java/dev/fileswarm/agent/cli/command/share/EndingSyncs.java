@@ -20,12 +20,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The syncs that a {@code withdraw} may end, and what the other machines would then never get.
  *
  * @param unshared the paths of those whose version no other online machine has
  */
+@NullMarked
 record EndingSyncs(Invocation invocation, List<WatchStatus> syncs, Set<String> unshared) {
     /** Call this before the withdrawal, while the tracker still counts this machine's copies. Takes paths that are real. */
     static EndingSyncs namedBy(Invocation invocation, List<String> words) throws IOException, InterruptedException {

@@ -21,6 +21,7 @@ import dev.fileswarm.agent.service.artifact.SyncRole;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +45,8 @@ import picocli.CommandLine.Parameters;
             "",
             "The agent pushes your changes and fetches those of the others, until you withdraw",
             "the folder. If two machines change a file at once, both sides are kept. History",
-            "has the files that a change replaces or deletes. A new folder is private.",
+            "has the files that a change replaces or deletes: \"get --history PATH\" brings",
+            "deleted ones back for everyone. A new folder is private.",
             "",
             "Examples:",
             "  fileswarm sync ~/paper --with ben,carl",
@@ -109,6 +111,7 @@ public final class SyncCommand extends Command {
         AgentReporter reporter = new AgentReporter(output());
         SyncPreview preview = agent.trees().previewSync(request, reporter);
         output().progress("");
+        if (preview.isNew() && name == null) refuseNamesake(preview.tag());
         if (dryRun) {
             output().line("it would " + describe(preview));
             output().result(RecordFields.of(preview));
@@ -121,6 +124,19 @@ public final class SyncCommand extends Command {
         if (waits) status = awaitCurrent(agent, status);
         output().result(WatchReport.fieldsOf(status));
         return ExitStatus.OK;
+    }
+
+    /** Whoever was invited, and forgets the owner, would start a second folder that nobody else has. */
+    private void refuseNamesake(Reference own) throws IOException {
+        List<ArtifactId> others = member().lookups().run(lookups -> lookups.namesakes(own.name()));
+        if (others.isEmpty() || !writers.isEmpty() || !readers.isEmpty()) return;
+        String start = "sync " + ShellWord.of(path) + " ";
+        throw CommandFailure.usage(
+                others.getFirst() + " has that name too",
+                Advice.of("to join it: ")
+                        .command(start + ShellWord.of(others.getFirst()))
+                        .and("; to start a folder of your own: ")
+                        .command(start + ShellWord.of(own)));
     }
 
     private List<String> parseWriters() {
