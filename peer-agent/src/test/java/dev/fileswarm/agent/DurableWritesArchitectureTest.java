@@ -69,7 +69,7 @@ class DurableWritesArchitectureTest {
                                 "ContentFolder Part RangeJournal",
                                 "keep resume data, which is checked before it is used"),
                         entry(
-                                "Allowance HistoryBudget IncomingFiles PushAdvice ServerPorts",
+                                "Allowance GuestLinkStore HistoryBudget IncomingFiles PushAdvice ServerPorts",
                                 "keep notes and marks that may be lost"),
                         entry(
                                 "BackgroundAgent FailureLog FatalErrors HookLog StandardStreams",

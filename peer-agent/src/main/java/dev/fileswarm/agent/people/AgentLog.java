@@ -5,6 +5,7 @@ import dev.fileswarm.agent.peer.transfer.Carried;
 import dev.fileswarm.agent.peer.transfer.PoolListener;
 import dev.fileswarm.agent.peer.wire.RefuseReason;
 import dev.fileswarm.agent.service.event.Notice;
+import dev.fileswarm.agent.service.event.NoticeEntry;
 import dev.fileswarm.agent.service.event.NoticeLines;
 import dev.fileswarm.agent.service.event.Transports;
 import dev.fileswarm.protocol.content.ContentId;
@@ -59,9 +60,36 @@ public final class AgentLog implements PoolListener {
         tell(new Notice.Note(line.text(), line.commands()));
     }
 
-    /** Says something that the inbox keeps until it is read. */
+    /** Gives a warning that the inbox keeps until it is read. */
     public void alert(Advice line) {
-        tell(new Notice.Note(line.text(), line.commands(), true));
+        tell(Notice.Note.ofWarning(line, null));
+    }
+
+    /** The same for a problem that can end. It replaces the unread warning about that topic. */
+    public void alert(Advice line, String topic) {
+        retract(topic);
+        tell(Notice.Note.ofWarning(line, topic));
+    }
+
+    /** Takes back the unread warning about a topic, and returns whether there was one. */
+    public boolean retract(String topic) {
+        Notices kept = notices;
+        if (kept == null) return false;
+        List<Long> numbers = kept.unread().stream()
+                .filter(entry -> entry.notice() instanceof Notice.Note note && topic.equals(note.topic()))
+                .map(NoticeEntry::number)
+                .toList();
+        try {
+            if (!numbers.isEmpty()) kept.markRead(numbers);
+        } catch (UncheckedIOException e) {
+            return false; // it stays, like every notice while the disk fails
+        }
+        return !numbers.isEmpty();
+    }
+
+    /** Tells good news, which the inbox keeps until it is read. */
+    public void tellNews(Advice line) {
+        tell(Notice.Note.ofNews(line));
     }
 
     public void tell(Notice notice) {

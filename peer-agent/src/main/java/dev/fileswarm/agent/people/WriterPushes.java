@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
 import dev.fileswarm.agent.tracker.ArtifactClient;
@@ -79,8 +80,9 @@ final class WriterPushes {
         if (catalogue.value(key).map(Long::parseLong).orElse(0L) >= version.number()) return;
         String start = Printable.of(version.pushedBy()) + " pushed " + version.artifact() + ":v";
         String message = version.message().isEmpty() ? "" : " (" + Printable.of(version.message()) + ")";
-        Advice line = Advice.of(start + version.number() + message + "; to download it: ")
-                .command("get " + ShellWord.of(version.artifact()));
+        Advice line = Advice.of(start + version.number() + message);
+        if (SyncMark.in(version.attributes()) == SyncMark.NONE) // a sync fetches it by itself
+        line = line.and("; to download it: ").command("get " + ShellWord.of(version.artifact()));
         // A writer's watch would otherwise displace all other notices.
         notices.markRead(notices.unread().stream()
                 .filter(entry -> entry.notice() instanceof Notice.Note note
@@ -88,9 +90,6 @@ final class WriterPushes {
                 .map(NoticeEntry::number)
                 .toList());
         told.tellAll(
-                notices,
-                List.of(new Notice.Note(line.text(), line.commands(), /* needsAttention= */ true)),
-                Map.of(key, Long.toString(version.number())),
-                List.of());
+                notices, List.of(Notice.Note.ofNews(line)), Map.of(key, Long.toString(version.number())), List.of());
     }
 }

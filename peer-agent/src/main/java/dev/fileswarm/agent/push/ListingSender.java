@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.push;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Timers;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -195,7 +196,7 @@ public final class ListingSender implements AutoCloseable {
     private void refused(Missing wanted, SharedTree tree, String why) {
         String warning = tree.copy().reference() + " is published, but a search cannot find its files: " + why;
         if (refusals.put(wanted, new Refusal(warning, Instant.now().plus(AFTER_REFUSAL))) == null)
-            notices.accept(new Notice.Note(warning, List.of(), /* needsAttention= */ true));
+            notices.accept(Notice.Note.ofWarning(Advice.of(warning), null));
     }
 
     private static TreeIndex indexOf(SharedTree tree) throws IOException {

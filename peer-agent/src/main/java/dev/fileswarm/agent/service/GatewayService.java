@@ -62,6 +62,8 @@ public interface GatewayService {
      */
     Address ensureRunning(Options options) throws AgentException, IOException;
 
+    boolean isRunning() throws AgentException, IOException;
+
     /** The trusted machines that do not exist or have another fingerprint. Empty without a gateway or a tracker. */
     List<TrustProblem> checkTrust() throws AgentException, IOException;
 

@@ -71,14 +71,8 @@ public record PrivateOffers(AgentService agent) {
                     "a private offer needs readers", "name machines and groups, such as @gpu,ben");
         Path file = requireFile(path, readers);
         String fileName = String.valueOf(file.getFileName());
-        List<FolderStatus> copies = agent.trees().foldersAt(file.toString());
-        Optional<ReaderList> earlier = findEarlierOffer(copies, readers);
-        ReaderList list = earlier.isPresent() ? earlier.get() : createArtifact(fileName, readers);
-        PushRequest request = PushRequest.of(file, PushTarget.parse(list.name()))
-                .attributes(Map.of(ATTRIBUTE, "1"))
-                .build();
-        PushReport push = agent.trees().push(request, listener);
-
+        ReaderList list = findOrCreateArtifact(file, readers);
+        PushReport push = push(file, list, listener);
         OfferNotice notice = new OfferNotice(push.version().artifact(), OfferNames.saved(fileName));
         if (!notice.fileName().equals(fileName))
             listener.on(
@@ -88,6 +82,37 @@ public record PrivateOffers(AgentService agent) {
         List<String> names =
                 list.readers().stream().map(ReaderList.Reader::name).toList();
         return new Result(push, notice, names, notifyReaders(list, notice, warnings));
+    }
+
+    /** Pushes a file or a folder to an artifact that only this machine can read, so that a link can open it. */
+    public void shareForLinks(Path path, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        List<String> self = List.of(agent.status().name());
+        Path real = Files.isDirectory(path) ? RealPaths.of(path) : requireFile(path, self);
+        push(real, findOrCreateArtifact(real, self), listener);
+    }
+
+    public boolean isSharedForLinks(Path path) throws AgentException, IOException, InterruptedException {
+        return findEarlierOffer(
+                        agent.trees().foldersAt(RealPaths.ofOrSame(path).toString()),
+                        List.of(agent.status().name()))
+                .isPresent();
+    }
+
+    private ReaderList findOrCreateArtifact(Path path, List<String> readers)
+            throws AgentException, IOException, InterruptedException {
+        Optional<ReaderList> earlier = findEarlierOffer(agent.trees().foldersAt(path.toString()), readers);
+        return earlier.isPresent() ? earlier.get() : createArtifact(String.valueOf(path.getFileName()), readers);
+    }
+
+    private PushReport push(Path path, ReaderList list, AgentListener listener)
+            throws AgentException, IOException, InterruptedException {
+        return agent.trees()
+                .push(
+                        PushRequest.of(path, PushTarget.parse(list.name()))
+                                .attributes(Map.of(ATTRIBUTE, "1"))
+                                .build(),
+                        listener);
     }
 
     /** Checks before a name is taken, because a name stays private for good. */

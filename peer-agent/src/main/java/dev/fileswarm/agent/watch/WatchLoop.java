@@ -164,11 +164,28 @@ final class WatchLoop {
                 case WALK -> repeat(WatchMachine.Step.WALK, this::walk, this::pauseAfterWalk);
                 case TIDY -> repeat(WatchMachine.Step.TIDY, this::tidy, timing::routineNanos);
             }
-            WatchStatus status = status();
-            boolean isHeld = status.state() == WatchStatus.State.HELD;
-            if (notices.hasCleared(isHeld)) inbox.alert(Advice.of(status.subject() + " is no longer held"));
-            if (notices.isDue(folder.cause(), isHeld, now())) status.warning().ifPresent(inbox::alert);
+            updateInbox();
         }
+    }
+
+    /** Whoever has not read of a hold does not hear of its end either. */
+    private void updateInbox() {
+        WatchStatus status = status();
+        boolean isHeld = status.state() == WatchStatus.State.HELD;
+        boolean wasUnread = notices.isObsolete(folder.cause(), isHeld) && retractWarning();
+        if (notices.hasCleared(isHeld) && !wasUnread)
+            inbox.tellNews(Advice.of(status.subject() + " is no longer held"));
+        if (notices.isDue(folder.cause(), isHeld, now()))
+            status.warning().ifPresent(warning -> inbox.alert(warning, topic()));
+    }
+
+    /** Returns whether the inbox had an unread warning about this watch. */
+    boolean retractWarning() {
+        return inbox.retract(topic());
+    }
+
+    private String topic() {
+        return "watch " + record().settings().target();
     }
 
     private synchronized WatchMachine.Step awaitStep() throws InterruptedException {

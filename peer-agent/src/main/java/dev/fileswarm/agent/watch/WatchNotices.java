@@ -11,6 +11,9 @@ final class WatchNotices {
     private boolean isTold;
     private boolean isHoldTold;
 
+    /** An earlier loop may have told of a problem too. */
+    private boolean mayBeInInbox = true;
+
     WatchNotices(WatchTiming timing) {
         this.timing = timing;
     }
@@ -25,7 +28,15 @@ final class WatchNotices {
         if (cause.isEmpty() || isTold) return false;
         isTold = nowNanos - sinceNanos >= (isHeld ? timing.settleNanos() : timing.routineNanos());
         isHoldTold |= isTold && isHeld;
+        mayBeInInbox |= isTold;
         return isTold;
+    }
+
+    /** True once after a problem that may be in the inbox has ended. */
+    boolean isObsolete(Optional<String> current, boolean isHeld) {
+        if (!mayBeInInbox || isHeld || (current.isPresent() && !isHoldTold)) return false;
+        mayBeInInbox = false;
+        return true;
     }
 
     /** True once after a hold that was told has ended. */

@@ -341,6 +341,7 @@ public final class Watches implements AutoCloseable {
             if (words.stream().noneMatch(loop.record()::isNamedBy)) continue;
             loop.stop();
             WatchRecord.Settings settings = loop.record().settings();
+            loop.retractWarning();
             store.delete(loop.record());
             loops.remove(settings.target());
             parts.folderOf(settings).withdraw();

@@ -166,6 +166,20 @@ class WatchTest extends WatchFixture {
     }
 
     @Test
+    void a_hold_that_has_ended_before_anybody_has_read_of_it_leaves_the_inbox() throws Exception {
+        watch(5);
+        write(".env", "A=1");
+        await().until(() -> agents.agent("anna").people().unread().toString().contains("is held"));
+
+        Files.delete(docs.resolve(".env"));
+        write("a.txt", "later");
+        awaitVersion(2, State.CURRENT);
+
+        await().untilAsserted(() ->
+                assertThat(agents.agent("anna").people().unread().toString()).doesNotContain("held"));
+    }
+
+    @Test
     void a_new_secret_holds_it_until_a_push_by_hand() throws Exception {
         write(".env", "A=1");
         watch(5);

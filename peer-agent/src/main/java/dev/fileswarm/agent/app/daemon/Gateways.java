@@ -164,7 +164,7 @@ public final class Gateways implements GatewayService, AutoCloseable {
                     new FilesRoute(offers, reader, times),
                     new ArtifactsRoute(artifacts, new ListingClient(parts.tracker()), times),
                     hub);
-            GuestLinks links = new GuestLinks(parts.links(), token, offers, artifacts);
+            GuestLinks links = new GuestLinks(parts.links(), token, offers, artifacts, parts.uploads()::tellNews);
             Drops drops = opened.add(new Drops(parts.links(), parts.uploads()));
             GatewayServer server = opened.add(GatewayServer.start(
                     settings,
@@ -221,7 +221,8 @@ public final class Gateways implements GatewayService, AutoCloseable {
         return problems;
     }
 
-    boolean isRunning() {
+    @Override
+    public boolean isRunning() {
         return running != null;
     }
 
@@ -253,14 +254,14 @@ public final class Gateways implements GatewayService, AutoCloseable {
 
     @Override
     public List<GuestLink> links() {
-        return parts.links().live().stream().map(GuestLinkRecord::describe).toList();
+        return parts.links().describeLive();
     }
 
     @Override
     public GuestLink revoke(String word) throws AgentException, IOException {
         return parts.links().revoke(link -> word.equals(link.name()) || word.contains("/links/" + link.id())).stream()
                 .findFirst()
-                .map(GuestLinkRecord::describe)
+                .map(link -> link.describe(0))
                 .orElseThrow(() -> ErrorCode.OFFER_NOT_FOUND.exception(
                         "this machine has no such link",
                         Advice.of("only a new token revokes a link of release 0.7.0 or earlier; list the others: ")

@@ -114,4 +114,9 @@ record UploadFolders(
     public void tellOwner(String text) {
         inbox.alert(Advice.of(Printable.escaped(text)));
     }
+
+    @Override
+    public void tellNews(String text) {
+        inbox.tellNews(Advice.of(Printable.escaped(text)));
+    }
 }

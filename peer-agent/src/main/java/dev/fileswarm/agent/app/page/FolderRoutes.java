@@ -6,6 +6,7 @@ import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.FolderSurvey;
 import dev.fileswarm.agent.service.ServedFolder;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.WriterGrants;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
@@ -99,7 +100,7 @@ record FolderRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) {
         api.call(
                 "writers/add",
                 Writer.class,
-                writer -> trees.addWriter(writer.artifact(), UserInput.peerName(writer.name())));
+                writer -> new WriterGrants(agent).add(writer.artifact(), UserInput.peerName(writer.name()), _ -> {}));
         api.call(
                 "writers/remove",
                 Writer.class,

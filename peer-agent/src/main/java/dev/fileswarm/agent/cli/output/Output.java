@@ -127,6 +127,11 @@ public final class Output {
         note(renderer.render(advice));
     }
 
+    /** Good news that is shown only once, so with {@code --quiet} too. */
+    public synchronized void news(String sentence) {
+        printNote("note", Style.FAINT, "fileswarm: ", sentence);
+    }
+
     /** Something that a person should look into; shown with {@code --quiet} too. */
     public synchronized void warn(String sentence) {
         printNote("warning", Style.WARNING, "fileswarm: warning: ", sentence);

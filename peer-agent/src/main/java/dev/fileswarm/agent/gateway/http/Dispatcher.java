@@ -28,14 +28,16 @@ final class Dispatcher extends Handler.Abstract {
                     + " script-src 'none'; style-src 'self' 'unsafe-inline'";
 
     private final AccessControl access;
+    private final GuestLinks links;
     private final @Nullable String publicUrl;
     private final List<Route> routes;
     private final Route uploads;
     private final List<FolderRoute> folders;
 
-    Dispatcher(AccessControl access, @Nullable String publicUrl, List<Route> routes, Route uploads) {
+    Dispatcher(AccessControl access, GuestLinks links, @Nullable String publicUrl, List<Route> routes, Route uploads) {
         this.uploads = uploads;
         this.access = access;
+        this.links = links;
         this.publicUrl = publicUrl;
         this.routes = List.copyOf(routes);
         this.folders = routes.stream()
@@ -105,7 +107,9 @@ final class Dispatcher extends Handler.Abstract {
             return;
         }
         for (Route route : exchange.isPropfind() ? folders : routes) {
-            if (route.handle(exchange)) return;
+            if (!route.handle(exchange)) continue;
+            links.answered(exchange);
+            return;
         }
         throw new Refusal(404, "no such path", "use /files/NAME or /artifacts/OWNER/NAME/VERSION/PATH");
     }

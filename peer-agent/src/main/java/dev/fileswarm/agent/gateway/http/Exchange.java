@@ -253,6 +253,13 @@ public final class Exchange {
         return unsafe.matcher(text).replaceAll(match -> encode(match.group()));
     }
 
+    /** Whether the finished response had a file or an archive, or the last range of a file. */
+    boolean hasSentEndOfFile() {
+        if (!method().equals("GET") || responseHeader("Content-Disposition").isEmpty()) return false;
+        String[] numbers = responseHeader("Content-Range").orElse("").split("[-/]", -1);
+        return numbers.length != 3 || Long.parseLong(numbers[1]) + 1 == Long.parseLong(numbers[2]);
+    }
+
     Optional<String> responseHeader(String name) {
         return Optional.ofNullable(response.getHeaders().get(name));
     }

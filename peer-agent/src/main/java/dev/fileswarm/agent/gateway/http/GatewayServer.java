@@ -62,7 +62,8 @@ public final class GatewayServer implements AutoCloseable {
         ServerConnector connector = connector(server, settings);
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(settings.bounds().connections(), server));
-        server.setHandler(new Dispatcher(new AccessControl(settings, token, links), settings.url(), routes, uploads));
+        server.setHandler(
+                new Dispatcher(new AccessControl(settings, token, links), links, settings.url(), routes, uploads));
         Map<Integer, Long> requests = new ConcurrentHashMap<>();
         server.setRequestLog((_, response) -> requests.merge(response.getStatus(), 1L, Long::sum));
         try {

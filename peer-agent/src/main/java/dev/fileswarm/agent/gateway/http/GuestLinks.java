@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class GuestLinks {
     private final SignedGuestLinks signer;
     private final OfferedFiles offers;
     private final ArtifactReader reader;
+    private final Consumer<String> news;
 
     /** What a new link opens, and what its maker should know. */
     private record Subject(
@@ -54,14 +56,16 @@ public final class GuestLinks {
             GuestLinkRecord.@Nullable Tree tree,
             @Nullable String caveat) {}
 
-    /** Revokes the links of any other token. */
-    public GuestLinks(GuestLinkStore store, String token, OfferedFiles offers, ArtifactReader reader)
+    /** Revokes the links of any other token. The owner gets the {@code news}. */
+    public GuestLinks(
+            GuestLinkStore store, String token, OfferedFiles offers, ArtifactReader reader, Consumer<String> news)
             throws IOException {
         this.store = store;
         this.tokenHash = Digest.sha256(token).toString();
         this.signer = new SignedGuestLinks(token);
         this.offers = offers;
         this.reader = reader;
+        this.news = news;
         store.revoke(link -> !tokenHash.equals(link.tokenHash()));
     }
 
@@ -161,6 +165,13 @@ public final class GuestLinks {
         if (link.hasEnded()) throw noLongerShared();
         if (!store.isLive(link)) throw expired(link.expires());
         return new AdmittedPath(target, link.tree() == null ? 0 : link.root().size() - VERSION_DEPTH, link);
+    }
+
+    /** Counts a request that has been answered, if it is a link's download. Only the first is news, so that a guest cannot flood the inbox. */
+    void answered(Exchange exchange) {
+        GuestLinkRecord link = exchange.link();
+        if (link != null && exchange.hasSentEndOfFile() && store.countUse(link))
+            news.accept("a guest has downloaded from " + link.subject() + " by " + link.name());
     }
 
     public static Refusal invalid() {

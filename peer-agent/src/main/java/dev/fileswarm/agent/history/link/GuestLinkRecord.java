@@ -83,8 +83,8 @@ public record GuestLinkRecord(
         return GuestLink.NAME_PREFIX + Digest.sha256(id).toString().substring(0, NAME_DIGITS);
     }
 
-    public GuestLink describe() {
-        return new GuestLink(name(), url, subject, expires);
+    public GuestLink describe(long uses) {
+        return new GuestLink(name(), url, subject, expires, uses);
     }
 
     /** Whether it was made for a folder, and not for a file. */

@@ -5,10 +5,12 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.RecordFolder;
 import dev.fileswarm.agent.history.store.Pin;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -101,6 +103,7 @@ public final class GuestLinkStore {
         for (GuestLinkRecord link : revoked) {
             files.delete(keyOf(link.id()));
             links.remove(keyOf(link.id()));
+            Files.deleteIfExists(usesOf(link));
         }
         revoked.stream().filter(link -> link.drop() != null).forEach(this::deleteUploads);
         return revoked;
@@ -124,6 +127,34 @@ public final class GuestLinkStore {
     public Path receiptsOf(GuestLinkRecord link) {
         String key = keyOf(link.id());
         return files.fileOf(key).resolveSibling(key + ".receipts");
+    }
+
+    public List<GuestLink> describeLive() {
+        return live().stream()
+                .map(link -> link.describe(usesOf(link).toFile().length()))
+                .toList();
+    }
+
+    /**
+     * Counts a file that a guest has downloaded or uploaded. A power cut may lose the last counts.
+     *
+     * @return whether it is the link's first
+     */
+    public synchronized boolean countUse(GuestLinkRecord link) {
+        if (!isLive(link)) return false;
+        try {
+            Files.write(usesOf(link), new byte[] {'\n'}, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            return Files.size(usesOf(link)) == 1;
+        } catch (IOException e) {
+            log.info("cannot count a use of {}: {}", link.name(), e.toString());
+            return false;
+        }
+    }
+
+    /** Has a byte for each use, which costs a download no write of the record and no flush. */
+    private Path usesOf(GuestLinkRecord link) {
+        String key = keyOf(link.id());
+        return files.fileOf(key).resolveSibling(key + ".uses");
     }
 
     public void deleteExpired() throws IOException {

@@ -136,19 +136,36 @@ public sealed interface Notice {
     /** Somebody wants the agent to end. Where it ends otherwise, those who follow it are not told. */
     record AgentStopped() implements Notice {}
 
-    /** Anything else worth a line. The inbox keeps and shows one that needs attention. */
+    /**
+     * Anything else worth a line. The inbox keeps and shows one that needs attention.
+     *
+     * @param isNews whether that is good news, and no warning
+     * @param topic names a problem that can end, so that its note can be taken back; null for none
+     */
     record Note(
             String text,
             @NotPrinted List<Advice.Command> commands,
-            @NotPrinted Boolean needsAttention) implements Notice {
+            @NotPrinted Boolean needsAttention,
+            @NotPrinted Boolean isNews,
+            @NotPrinted String topic)
+            implements Notice {
 
         public Note {
             if (needsAttention == null) needsAttention = false;
+            if (isNews == null) isNews = false;
             if (commands == null) commands = EarlierWording.commandsIn(text);
         }
 
         public Note(String text, List<Advice.Command> commands) {
-            this(text, commands, false);
+            this(text, commands, false, false, null);
+        }
+
+        public static Note ofNews(Advice line) {
+            return new Note(line.text(), line.commands(), true, true, null);
+        }
+
+        public static Note ofWarning(Advice line, String topic) {
+            return new Note(line.text(), line.commands(), true, false, topic);
         }
 
         public Note(String text) {

@@ -194,7 +194,7 @@ class LeftDownloadsTest extends ProviderAndAgent {
         try {
             return agent.people().unread().stream()
                     .map(NoticeEntry::notice)
-                    .anyMatch(notice -> notice instanceof Notice.Note(String text, var _, var _)
+                    .anyMatch(notice -> notice instanceof Notice.Note(String text, var _, var _, var _, var _)
                             && text.startsWith("the download of film.mkv failed: "));
         } catch (AgentException | IOException e) {
             throw new AssertionError(e);

@@ -1,16 +1,20 @@
 package dev.fileswarm.agent.cli.command.gateway;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.Invocation;
+import dev.fileswarm.agent.cli.access.LocalPath;
+import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.platform.names.PathNames;
-import dev.fileswarm.agent.service.TreesService;
-import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.PrivateOffers;
 import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -21,11 +25,12 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /** What the operand of {@code link} names: a path inside an artifact, an offered file, an artifact, or a path of a working copy. */
-record GuestLinkTarget(Invocation invocation, String text) {
+record GuestLinkTarget(Invocation invocation, String text, boolean mayShare) {
     private static final Pattern LOCAL_PATH = Pattern.compile("(?s)\\.{1,2}|\\.{0,2}/.*|[^/]*/");
 
     void requireWellFormed() {
         if (!isLocalPath()
+                && !mayShare
                 && text.indexOf('/') != text.lastIndexOf('/')
                 && PathReference.tryParse(text).isEmpty())
             throw CommandFailure.usage(
@@ -33,11 +38,14 @@ record GuestLinkTarget(Invocation invocation, String text) {
                     "write OWNER/NAME/PATH, without \"..\", or ./PATH for a pushed file of this machine");
     }
 
-    GuestLinkRequest request(TreesService trees, long lifetimeSeconds, boolean follows)
-            throws AgentException, IOException {
+    GuestLinkRequest request(AgentService agent, long lifetimeSeconds, boolean follows)
+            throws AgentException, IOException, InterruptedException {
         String reference = text;
-        if (isLocalPath()) {
-            reference = ofLocalPath(trees, follows);
+        if (Files.exists(localPath()) && new PrivateOffers(agent).isSharedForLinks(localPath())) {
+            share(agent); // the user means the file as it is now
+            reference = ofLocalPath(agent, follows);
+        } else if (isLocalPath() || mayShare) {
+            reference = ofLocalPath(agent, follows);
         } else if (PathReference.tryParse(text).isEmpty()) {
             try {
                 if (new ArtifactLookup(invocation).interpret(text, () -> new ContentResolver(invocation).resolve(text))
@@ -46,7 +54,7 @@ record GuestLinkTarget(Invocation invocation, String text) {
                             null, file.content().toString(), file.name(), lifetimeSeconds, follows, null);
             } catch (CommandFailure e) {
                 if (e.status() != ExitStatus.NOT_FOUND || !Files.exists(localPath())) throw e;
-                reference = ofLocalPath(trees, follows);
+                reference = ofLocalPath(agent, follows);
             }
         }
         return new GuestLinkRequest(reference, null, null, lifetimeSeconds, follows, null);
@@ -70,27 +78,41 @@ record GuestLinkTarget(Invocation invocation, String text) {
         return invocation.surroundings().resolve(PathNames.current().parse(text));
     }
 
-    private String ofLocalPath(TreesService trees, boolean follows) throws AgentException, IOException {
+    private String ofLocalPath(AgentService agent, boolean follows)
+            throws AgentException, IOException, InterruptedException {
         Path path = RealPaths.of(localPath());
-        for (Path above = path; above != null; above = above.getParent()) {
-            FolderStatus folder =
-                    trees.foldersAt(above.toString()).stream().findFirst().orElse(null);
-            if (folder == null) continue;
-            if (Files.isDirectory(path) && !folder.parts().getFirst().coversFolder())
-                throw CommandFailure.usage(
-                        text + " has only a part of " + folder.artifact() + ", and its link would open the rest too",
-                        "link one file, or name OWNER/NAME/PATH");
-            FolderStatus.Part part = folder.parts().getLast();
-            return String.join(
-                    "/",
-                    folder.artifact() + ":" + (follows ? folder.tag() : "v" + part.version()),
-                    part.path(),
-                    PathNames.current().treePath(above, path));
+        if (LocalPath.find(agent.trees(), path).isEmpty()) {
+            confirmSharing();
+            share(agent);
         }
-        throw new CommandFailure(
+        LocalPath local = LocalPath.find(agent.trees(), path).orElseThrow(this::notPushed);
+        if (Files.isDirectory(path) && !local.copy().parts().getFirst().coversFolder())
+            throw CommandFailure.usage(
+                    text + " has only a part of " + local.copy().artifact() + ", and its link would open the rest too",
+                    "link one file, or name OWNER/NAME/PATH");
+        PathReference target = follows ? local.inTag() : local.inOwnVersion();
+        return target.version() + "/" + target.path();
+    }
+
+    private void confirmSharing() {
+        Confirmation confirmation = new Confirmation(invocation);
+        if (mayShare
+                || (confirmation.isInteractive()
+                        && confirmation.ask(Printable.escaped(text) + " is not shared. Share it only through links?")))
+            return;
+        throw notPushed();
+    }
+
+    private void share(AgentService agent) throws AgentException, IOException, InterruptedException {
+        new PrivateOffers(agent).shareForLinks(localPath(), new AgentReporter(invocation.output()));
+        invocation.output().progress("");
+    }
+
+    private CommandFailure notPushed() {
+        return new CommandFailure(
                 ErrorCode.FILE_NOT_FOUND,
                 text + " has not been pushed",
-                Advice.of("push it first, with --readers LIST to keep it private: ")
-                        .command("push " + ShellWord.of(text)));
+                Advice.of("to share it only through links: ")
+                        .command("link " + ShellWord.of(text) + " --share --start-gateway"));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.gateway;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.GuestGateway;
 import dev.fileswarm.agent.cli.command.Command;
@@ -42,7 +43,7 @@ public final class LinkCommand extends Command {
             index = "0",
             paramLabel = "REF|FILE",
             description =
-                    "An artifact, OWNER/NAME/PATH inside one, a pushed path, or the name or id of an offered file.")
+                    "An artifact, OWNER/NAME/PATH inside one, a path of this machine, or the name or id of an offered file.")
     String target = "";
 
     @Option(
@@ -59,6 +60,9 @@ public final class LinkCommand extends Command {
             description = "If no gateway runs, start one on all addresses, and remember that.")
     boolean startGateway;
 
+    @Option(names = "--share", description = "If the path is not shared yet, share it only through links.")
+    boolean share;
+
     @Mixin
     UploadOptions upload = new UploadOptions();
 
@@ -68,20 +72,22 @@ public final class LinkCommand extends Command {
         Optional<GuestLinkRequest.Upload> folder = upload.into(target, surroundings());
         if (folder.isPresent() && follow)
             throw CommandFailure.usage("--follow cannot be combined with --upload", "leave one of them out");
-        GuestLinkTarget subject = new GuestLinkTarget(invocation(), target);
+        GuestLinkTarget subject = new GuestLinkTarget(invocation(), target, share);
         if (folder.isEmpty()) subject.requireWellFormed();
         boolean mayStart = startGateway || new Confirmation(invocation()).isInteractive();
+        member().requireName();
         if (!mayStart
                 && !agent().isRunning()
-                && GatewayOptions.configured(invocation()).isEmpty()) throw GatewayService.notRunning();
+                && GatewayOptions.configured(invocation()).isEmpty()) throw withOption(GatewayService.notRunning());
         AgentService agent = agent().start();
         GuestLinkRequest request = folder.isPresent()
                 ? new GuestLinkRequest(null, null, null, lifetimeSeconds, follow, folder.get())
-                : subject.request(agent.trees(), lifetimeSeconds, follow);
+                : subject.request(agent, lifetimeSeconds, follow);
         try {
             print(agent.gateway().link(request));
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.GATEWAY_NOT_RUNNING) || !mayStart) throw subject.explain(e);
+            if (!e.is(ErrorCode.GATEWAY_NOT_RUNNING)) throw subject.explain(e);
+            if (!mayStart) throw withOption(e);
             GuestGateway gateway = new GuestGateway(invocation());
             output().note("links need the gateway, this machine's web server. " + gateway.describe());
             if (!startGateway && !new Confirmation(invocation()).ask("Start the gateway?")) throw e;
@@ -89,6 +95,13 @@ public final class LinkCommand extends Command {
             print(agent.gateway().link(request));
         }
         return ExitStatus.OK;
+    }
+
+    /** The command {@code gateway} would run in the foreground, or end with the agent. */
+    private AgentException withOption(AgentException notRunning) {
+        Advice advice = Advice.of("to start it, now and with every agent, repeat this with your other options: ")
+                .command("link " + (upload.isWanted ? "--upload " : "") + ShellWord.of(target) + " --start-gateway");
+        return notRunning.reworded(String.valueOf(notRunning.getMessage()), advice);
     }
 
     private void print(NewGuestLink link) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         description = "Show unread messages",
         footer = {
             "",
-            "Also shows files that are no longer shared, watches that are held, and writers' pushes to your artifacts. Everything shown is marked as read. Starts the agent if needed.",
+            "Also shows news, such as guests' uploads and colleagues' pushes, and warnings, such as a watch that is held. Everything shown is marked as read. Starts the agent if needed.",
             "",
             "Examples:",
             "  fileswarm inbox",
@@ -33,6 +33,7 @@ public final class InboxCommand extends Command {
     boolean all;
 
     private int count;
+    private boolean hasNotes;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
@@ -40,7 +41,7 @@ public final class InboxCommand extends Command {
         people.refresh();
         if (follow) new NoticeFollower(people).follow(entry -> show(people, entry));
         for (NoticeEntry entry : people.unread()) show(people, entry);
-        if (count == 0) output().note("no unread messages");
+        if (count == 0 && (!hasNotes || output().isJson())) output().note("no unread messages");
         output().result(Map.of("count", count));
         return ExitStatus.OK;
     }
@@ -48,7 +49,10 @@ public final class InboxCommand extends Command {
     private void show(PeopleService people, NoticeEntry entry) throws AgentException, IOException {
         if (!all && !isForPeople(entry.notice())) return;
         if (entry.notice() instanceof Notice.Note note && !all && !output().isForPerson()) {
-            output().warn(NoticeLines.of(note)); // a program gets such rows only with --all
+            // A program gets such rows only with --all.
+            if (note.isNews() && !output().isJson()) output().news(NoticeText.of(entry, output()));
+            else output().warn(NoticeLines.of(note));
+            hasNotes = true;
         } else {
             output().line(NoticeText.of(entry, output()));
             output().event(NoticeText.typeOf(entry.notice()), NoticeText.fieldsOf(entry));

@@ -2,13 +2,16 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.access.AgentClient;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Times;
-import dev.fileswarm.agent.history.link.GuestLinkRecord;
 import dev.fileswarm.agent.history.link.GuestLinkStore;
+import dev.fileswarm.agent.service.AgentService;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.offer.Share;
 import java.io.IOException;
@@ -23,34 +26,49 @@ record GuestLinkRows(Output output, List<GuestLink> links) {
     static GuestLinkRows read(Invocation invocation) throws IOException {
         return new GuestLinkRows(
                 invocation.output(),
-                new GuestLinkStore(invocation.home().file(HomeFile.STORE), InstantSource.system())
-                        .live().stream().map(GuestLinkRecord::describe).toList());
+                new GuestLinkStore(invocation.home().file(HomeFile.STORE), InstantSource.system()).describeLive());
     }
 
     /** A pipe gets no new rows. Returns the fields for the JSON result. */
-    Map<String, Object> print() {
+    Map<String, Object> print(AgentClient agent) throws AgentException, IOException, InterruptedException {
         if (links.isEmpty()) return Map.of();
+        boolean areOpen = agent.read(GuestLinkRows::hasGateway, _ -> false);
         if (output.isForPerson()) {
-            Table table = new Table(output, "link", "LINK", "OPENS", "EXPIRES");
+            Table table = new Table(output, "link", "LINK", areOpen ? "OPENS" : "FOR", "USES", "EXPIRES");
             links.forEach(link -> table.add(
                     Map.of(),
                     link.name(),
                     link.subject(),
+                    String.valueOf(link.uses()),
                     Times.local(link.expires().toString())));
             output.line("");
             table.print("");
         } else if (!output.isJson()) {
-            links.forEach(link -> output.note(link.name() + " opens " + link.subject() + " until "
-                    + Times.local(link.expires().toString())));
+            links.forEach(link -> output.note(link.name() + (areOpen ? " opens " : " is for ") + link.subject()
+                    + " until " + Times.local(link.expires().toString())));
         }
+        if (!areOpen)
+            output.note(Advice.of("no link opens right now, because the gateway is not running; start it: ")
+                    .command("gateway --bind 0.0.0.0"));
         return Map.of("links", links.stream().map(RecordFields::of).toList());
+    }
+
+    private static boolean hasGateway(AgentService agent) throws AgentException, IOException {
+        try {
+            return agent.gateway().isRunning();
+        } catch (AgentException e) {
+            if (e.is(ErrorCode.OTHER_VERSION)) return true; // an earlier agent cannot say
+            throw e;
+        }
     }
 
     /** Names the links that a command has ended since these were read. */
     void noteEnded(Invocation invocation) throws IOException {
-        List<GuestLink> remaining = read(invocation).links();
+        List<String> remaining =
+                read(invocation).links().stream().map(GuestLink::name).toList();
         for (GuestLink link : links) {
-            if (!remaining.contains(link)) output.note("ended " + link.name() + ", which opened " + link.subject());
+            if (!remaining.contains(link.name()))
+                output.note("ended " + link.name() + ", which opened " + link.subject());
         }
     }
 

@@ -69,7 +69,7 @@ public final class SharesCommand extends Command {
         if (!isServing && !items.isEmpty()) output().note("the agent is not running, so nothing is served right now");
         Map<String, Object> result = new TreeMap<>(Map.of("count", items.size(), "serving", isServing));
         result.putAll(WatchReport.of(invocation()).print(output()));
-        result.putAll(GuestLinkRows.read(invocation()).print());
+        result.putAll(GuestLinkRows.read(invocation()).print(agent()));
         output().result(result);
         return ExitStatus.OK;
     }

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Names;
+import dev.fileswarm.agent.service.WriterGrants;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.artifact.WriterChange;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -18,10 +19,13 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -39,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "decides what the subscribers run. Only the owner removes versions or tags.",
             "",
             "Examples:",
-            "  fileswarm writers model add ben",
+            "  fileswarm writers model add ben carl",
             "  fileswarm writers model add ci --new-key",
             "  fileswarm writers model remove ci",
             "  fileswarm writers anna/model"
@@ -63,9 +67,8 @@ public final class WritersCommand extends Command {
     @Nullable
     Action action;
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "MACHINE", description = "The machine to add or remove.")
-    @Nullable
-    String peer;
+    @Parameters(index = "2..*", arity = "0..*", paramLabel = "MACHINE", description = "The machines to add or remove.")
+    List<String> peers = List.of();
 
     @Option(
             names = "--new-key",
@@ -81,7 +84,7 @@ public final class WritersCommand extends Command {
                     "writers belong to a whole artifact, not to a version or tag",
                     "name it as " + ShellWord.of(given.withSelector(Reference.Tag.LATEST)));
         }
-        if (action != null && peer == null) {
+        if (action != null && peers.isEmpty()) {
             throw CommandFailure.usage(
                     "no machine given", Advice.ofCommand("writers " + ShellWord.of(given) + " " + action + " PEER"));
         }
@@ -91,10 +94,15 @@ public final class WritersCommand extends Command {
         }
         PeerName owner = given.owner() == null ? member().requireName() : given.owner();
         Reference artifact = new Reference(owner, given.name(), Reference.Tag.LATEST);
-        if (peer == null) list(owner, artifact);
-        else if (newKey) addKey(artifact, Names.parse(peer));
-        else if (action == Action.ADD) add(owner, artifact, Names.parse(peer));
-        else remove(artifact, Names.parse(peer));
+        List<PeerName> names = peers.stream()
+                .flatMap(word -> Stream.of(word.split(",", -1)))
+                .map(Names::parse)
+                .distinct()
+                .toList();
+        if (newKey && names.size() > 1) throw CommandFailure.usage("--new-key makes one key", "name one label");
+        if (names.isEmpty()) list(owner, artifact);
+        else if (newKey) addKey(artifact, names.getFirst());
+        else printResult(artifact, action == Action.ADD ? add(owner, artifact, names) : remove(artifact, names));
         return ExitStatus.OK;
     }
 
@@ -115,20 +123,36 @@ public final class WritersCommand extends Command {
         output().result(Map.of("artifact", artifact.toString(), "count", table.size()));
     }
 
-    private void add(PeerName owner, Reference artifact, PeerName added)
+    private void printResult(Reference artifact, List<WriterChange> changes) {
+        if (changes.size() == 1) {
+            output().result(fields(artifact, changes.getFirst()));
+            return;
+        }
+        changes.forEach(change -> output().event("writer", fields(artifact, change)));
+        output().result(Map.of("artifact", artifact.toString(), "count", changes.size()));
+    }
+
+    /** A name that no machine has fails the command before it adds any. */
+    private List<WriterChange> add(PeerName owner, Reference artifact, List<PeerName> names)
             throws IOException, AgentException, InterruptedException {
-        PeerName registered = NamedPeer.find(invocation(), added).name();
+        List<PeerName> machines = new ArrayList<>();
+        for (PeerName typed : names)
+            machines.add(NamedPeer.find(invocation(), typed).name());
         boolean isNew = member().read(tracker -> tracker.artifacts().sequence(owner, artifact.name()))
                         .lastNumber()
                 == 0;
-        WriterChange change = agent().call(agent -> agent.trees().addWriter(artifact, registered));
-        output().done(registered + (change.changed() ? " is now" : " is already") + " a writer of " + artifact
-                + ", with the key " + fingerprint(change.writer()));
+        List<WriterChange> changes = new ArrayList<>();
+        for (PeerName machine : machines) {
+            WriterChange change = agent().call(agent -> new WriterGrants(agent).add(artifact, machine, output()::warn));
+            output().done(machine + (change.changed() ? " is now" : " is already") + " a writer of " + artifact
+                    + ", with the key " + fingerprint(change.writer()));
+            changes.add(change);
+        }
         if (isNew) output().note(artifact + " has no versions yet; the first push creates it");
-        output().line(Advice.of("on " + registered + ": ")
+        output().line(Advice.of(machines.stream().map(PeerName::value).collect(Collectors.joining(", ", "on ", ": ")))
                 .commandForOthers("push PATH " + ShellWord.of(artifact))
                 .text());
-        output().result(fields(artifact, change));
+        return changes;
     }
 
     /** Standard output gets only the secret, so that it can be piped into a secret store. */
@@ -151,11 +175,16 @@ public final class WritersCommand extends Command {
         output().result(fields);
     }
 
-    private void remove(Reference artifact, PeerName removed) throws IOException, AgentException, InterruptedException {
-        WriterChange change = agent().call(agent -> agent.trees().removeWriter(artifact, removed));
-        output().done(change.writer().name() + " is no longer a writer of " + artifact
-                + "; the versions that it has pushed stay valid");
-        output().result(fields(artifact, change));
+    private List<WriterChange> remove(Reference artifact, List<PeerName> names)
+            throws IOException, AgentException, InterruptedException {
+        List<WriterChange> changes = new ArrayList<>();
+        for (PeerName removed : names) {
+            WriterChange change = agent().call(agent -> agent.trees().removeWriter(artifact, removed));
+            output().done(change.writer().name() + " is no longer a writer of " + artifact
+                    + "; the versions that it has pushed stay valid");
+            changes.add(change);
+        }
+        return changes;
     }
 
     private static Map<String, Object> fields(Reference artifact, WriterChange change) {

@@ -187,6 +187,7 @@ final class Drop {
         synchronized (this) {
             untold.add(PathNames.current().treePath(folder.drop().folder(), placed));
         }
+        links.countUse(link);
         if (limits().offer()) folder.host().publish(placed);
     }
 
@@ -203,7 +204,7 @@ final class Drop {
         untold = new PathList.Builder();
         if (files.count() > 0)
             folder.host()
-                    .tellOwner("a guest has uploaded " + Count.of(files.count(), "file") + " to " + limits().folder()
+                    .tellNews("a guest has uploaded " + Count.of(files.count(), "file") + " to " + limits().folder()
                             + ": " + files.names(MAX_NAMED));
     }
 

@@ -19,5 +19,7 @@ public interface UploadHost {
     /** Offers a file, unless its folder is shared in another way. The owner is told of a failure. */
     void publish(Path file);
 
-    void tellOwner(String text);
+    void tellOwner(String problem);
+
+    void tellNews(String text);
 }

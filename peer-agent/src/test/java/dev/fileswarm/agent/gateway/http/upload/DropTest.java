@@ -158,4 +158,9 @@ class DropTest implements UploadHost {
 
     @Override
     public void tellOwner(String text) {}
+
+    @Override
+    public void tellNews(String text) {
+        tellOwner(text);
+    }
 }
