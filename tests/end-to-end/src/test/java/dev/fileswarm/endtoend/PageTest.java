@@ -187,8 +187,8 @@ class PageTest {
         browser.await("body", "Not connected to the tracker");
         browser.reload();
         assertThat(browser.await("main", "Pushed by pete").getText())
-                .contains("Tags unknown")
-                .doesNotContain("No tag");
+                .contains("From history")
+                .doesNotContain("An earlier version");
         browser.click("nav a", "Browse");
         assertThat(browser.await("main", "The list is not available").getText())
                 .doesNotContain("Nothing is shared", "0 artifacts");
@@ -353,7 +353,7 @@ class PageTest {
 
         String uploads = browser.url();
         browser.open(uploads.replaceFirst("#.*", "#/browse/pete/outbox"));
-        browser.await(".notice", "Readers: the owner, the writers, @editors.");
+        browser.await(".notice", "@editors, and those who may change it.");
         browser.open(uploads);
         checkLook("agent-uploads");
     }
@@ -470,7 +470,7 @@ class PageTest {
         browser.await(".contacts a", "Blocked");
         assertThat(paula.run("message", "pete", "hello?").status()).isNotZero();
 
-        browser.click("main a", "Activity");
+        browser.click("main a", "News");
         browser.await(".activity li", "petes-notes.txt");
         checkLook("agent-activity");
     }

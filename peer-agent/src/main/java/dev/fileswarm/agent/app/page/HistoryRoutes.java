@@ -17,9 +17,12 @@ import dev.fileswarm.agent.service.history.PathRevision;
 import dev.fileswarm.agent.service.history.TextPatch;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactId;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** The routes that show and restore what this machine's history has. None of them needs the tracker or a peer. */
 @NullMarked
 record HistoryRoutes(AgentService agent, PathGuard guard) {
+    private static final long MAX_COMPARED_BYTES = 16 << 20;
+
     /** What this machine has of an artifact. */
     record Held(List<HeldVersion> versions, List<FolderStatus> copies) {}
 
@@ -95,6 +100,7 @@ record HistoryRoutes(AgentService agent, PathGuard guard) {
         api.call("history", ArtifactId.class, this::held);
         api.call("history/revisions", ArtifactFile.class, this::revisions);
         api.stream("history/revision", RevisionQuery.class, (query, _, _) -> show(query));
+        api.stream("history/present", Restore.class, (restore, _, _) -> isPresent(restore));
         api.stream("history/restore", Restore.class, (restore, events, _) -> restore(restore, events::accept));
         api.call(
                 "history/deleted",
@@ -149,6 +155,20 @@ record HistoryRoutes(AgentService agent, PathGuard guard) {
         Path parent = Files.createDirectories(Objects.requireNonNull(target.getParent()));
         FetchTarget destination = new FetchTarget(parent, String.valueOf(target.getFileName()), /* force= */ true);
         return agent.history().restore(toStream(revision).with(destination, FetchOptions.DEFAULT), listener);
+    }
+
+    /** Whether a restore would change nothing. A large file is taken to differ, since comparing it takes as long as restoring it. */
+    private boolean isPresent(Restore restore) throws AgentException, IOException, InterruptedException {
+        PathRevision revision = find(revisions(restore.file()), restore.revision());
+        Path file = placeOf(
+                revision.path(),
+                guard.workingCopy(restore.folder(), restore.file().artifact()));
+        if (revision.size() > MAX_COMPARED_BYTES
+                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                || Files.size(file) != revision.size()) return false;
+        ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        agent.history().stream(toStream(revision), kept);
+        return Arrays.equals(kept.toByteArray(), Files.readAllBytes(file));
     }
 
     private FetchReport restoreDeleted(RestoreDeleted restore, AgentListener listener)

@@ -42,6 +42,7 @@ record StatusRoutes(
             List<WatchStatus> watches,
             List<Invitation> invitations,
             long unreadMessages,
+            long unreadNews,
             long tableRevision,
             String downloadFolder,
             boolean hasGateway,
@@ -97,6 +98,9 @@ record StatusRoutes(
                 agent.trees().watches(),
                 invitations,
                 unread.stream().filter(entry -> entry.notice().isTalk()).count(),
+                unread.stream()
+                        .filter(entry -> entry.notice() instanceof Notice.Note note && note.isNews())
+                        .count(),
                 monitor.tableRevision(),
                 downloadFolder.get().toString(),
                 monitor.isGatewayRunning(),

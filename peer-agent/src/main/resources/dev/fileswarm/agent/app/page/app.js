@@ -45,12 +45,12 @@ export function App() {
   const counts = {
     transfers: agent.downloads.filter((download) => download.state === 'running').length,
     sharing: agent.watches.filter((watch) => watch.state === 'held' || watch.conflicts.length > 0).length,
-    people: agent.unreadMessages,
+    people: agent.unreadMessages + agent.unreadNews,
   };
   const nav = SECTIONS.map(({ key, label, icon }) => ({
     label,
     icon,
-    href: href([key]),
+    href: href(key === 'people' && agent.unreadNews > 0 && agent.unreadMessages === 0 ? [key, 'activity'] : [key]),
     current: key === section,
     count: counts[key] || undefined,
   }));

@@ -79,6 +79,33 @@ class HistoryRoutesTest {
     }
 
     @Test
+    void only_the_state_that_the_file_has_is_present() throws Exception {
+        try (OpenPage page = open("anna")) {
+            String content =
+                    page.post("history/revisions", NOTES).at("/0/content").asString();
+            var state = new Restore(NOTES, new RevisionId(content, null), source.toString());
+            assertThat(page.post("history/present", state).toString()).contains("true");
+            Files.writeString(notes, "other");
+            assertThat(page.post("history/present", state).toString()).contains("false");
+        }
+    }
+
+    @Test
+    void a_renamed_file_is_not_deleted_but_one_of_two_equal_files_is() throws Exception {
+        Files.writeString(source.resolve("twin"), "same");
+        Files.writeString(source.resolve("other twin"), "same");
+        agents.push(source, "docs");
+        Files.move(notes, source.resolve("renamed"));
+        Files.delete(source.resolve("twin"));
+        agents.push(source, "docs");
+        try (OpenPage page = open("anna")) {
+            assertThat(page.post("history/deleted", new Copy(NOTES.artifact(), source.toString()))
+                            .findValuesAsString("path"))
+                    .containsExactly("twin");
+        }
+    }
+
+    @Test
     void an_artifact_of_one_file_is_restored_in_place() throws Exception {
         Path memo = Files.writeString(folder.resolve("memo.txt"), "pushed");
         agents.push(memo, "memo");

@@ -11,6 +11,7 @@
  * @property {Watch[]} watches
  * @property {Invitation[]} invitations
  * @property {number} unreadMessages
+ * @property {number} unreadNews
  * @property {number} tableRevision
  * @property {string} downloadFolder
  * @property {boolean} hasGateway

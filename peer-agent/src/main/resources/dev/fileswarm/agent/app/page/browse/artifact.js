@@ -42,7 +42,7 @@ export function ArtifactView({ owner, name }) {
   const { data: held, refresh: refreshHeld } = useHeld(artifact);
   const versions = useMemo(() => joinVersions(data?.versions ?? [], held?.versions ?? []), [data, held]);
   const header = html`<${ViewHeader} title=${artifact} crumbs=${CRUMBS} />`;
-  if (!data && !(error && versions.length > 0)) return html`${header}<${Pending} what="the artifact" error=${error} />`;
+  if (!data && !(error && versions.length > 0)) return html`${header}<${Pending} what="the folder" error=${error} />`;
 
   /** @type {Tag[]} */
   const tags = data?.tags ?? [];
@@ -89,15 +89,16 @@ export function ArtifactView({ owner, name }) {
       ${!sync && html`<button type="button" onClick=${() => setSubscribing(true)}>Subscribe</button>`}
       ${version.isListed && html`<${ActionButton} kind="primary" icon="download" action=${() => startDownloads(agent, [item])}>Download v${version.number}<//>`}
     <//>
-    <${Readers} artifact=${artifact} />
+    <${Readers} artifact=${artifact} owner=${version.owner} />
     <${Availability} version=${version} />
-    <${Stats}>
-      <${Stat} label="Version" value=${`v${version.number}`} hint=${tagsOf(version, tags).join(', ') || (data ? 'No tag' : 'Tags unknown')} />
+    <div class="folder-facts"><${Stats}>
+      <${Stat} label="Version" value=${`v${version.number}`} hint=${tagsOf(version, tags).join(', ') || (data ? 'An earlier version' : 'From history')} />
       <${Stat} label="Size" value=${size(version.size)} hint=${count(version.files, 'file')} />
       <${Stat} label="Copies online" value=${online === null ? '–' : number(online)} tone=${online === 0 ? 'danger' : undefined} hint=${online === null ? 'Unknown' : 'Machines with all of it'} />
       <${Stat} label=${`Pushed by ${pushedBy(version)}`} value=${ago(version.time)} hint=${moment(version.time)} />
-    <//>
-    <${Tabs} label="Artifact" items=${tabs} />
+    <//></div>
+    <p class="folder-line muted">v${version.number}, ${size(version.size)}, by ${pushedBy(version)}, ${ago(version.time)}</p>
+    <${Tabs} label="Folder" items=${tabs} />
     ${tab === 'versions' && html`<${Versions} versions=${versions} tags=${tags} linkTo=${linkTo} />`}
     ${tab === 'changes' && html`<${Changes} artifact=${artifact} version=${version} versions=${versions} linkToFile=${linkToFile} />`}
     ${tab === 'deleted' && held && html`<${DeletedFiles} copies=${copies} linkToFile=${linkToFile} />`}
@@ -115,9 +116,9 @@ export function ArtifactView({ owner, name }) {
   <//>`;
 }
 
-/** @param {{artifact: string}} props */
-function Readers({ artifact }) {
+/** @param {{artifact: string, owner: string}} props */
+function Readers({ artifact, owner }) {
   const { data } = usePoll((signal) => post('readers', artifact, { signal }), INTERVAL_MILLIS, [artifact]);
   if (!data?.isPrivate) return null;
-  return html`<${Notice} tone="accent" icon="lock" title="Private">Readers: ${['the owner', 'the writers', ...data.names].join(', ')}.<//>`;
+  return html`<${Notice} tone="accent" icon="lock" title="Private">Open to ${[...new Set([owner, ...data.names])].join(', ')}, and those who may change it.<//>`;
 }

@@ -38,7 +38,7 @@ const SHORT_ID_DIGITS = 12;
 
 const KINDS = [
   { key: '', label: 'All' },
-  { key: 'artifacts', label: 'Artifacts' },
+  { key: 'artifacts', label: 'Folders' },
   { key: 'files', label: 'Files' },
   { key: 'paths', label: 'In folders' },
 ];
@@ -124,14 +124,14 @@ export function BrowseView() {
       html`<${ActionButton} kind="primary" icon="download" action=${downloadChosen}>Download ${chosen.length} selected<//>`}
     </div>
     ${isTruncated && html`<${Notice} tone="info">The tracker has more files than this list holds. A search covers all of them.<//>`}
-    ${files.data && agent.isConnected && artifacts.error && html`<${Pending} what="artifacts" error=${artifacts.error} />`}
+    ${files.data && agent.isConnected && artifacts.error && html`<${Pending} what="folders" error=${artifacts.error} />`}
     ${!files.data || (all.length === 0 && !artifacts.data && !artifacts.error)
       ? html`<${Pending} what="files" error=${files.error} />`
       : showsRows &&
         html`<${HeldContents}>
           <${Card} flush>
             <${Table}
-              label="Files and artifacts"
+              label="Files and folders"
               rows=${rows}
               rowKey=${keyOf}
               rowName=${(/** @type {Row} */ row) => row.name}
@@ -154,7 +154,7 @@ function NoRows({ isCurrent, isFiltered }) {
   if (!isCurrent) {
     return html`<${Empty} icon="offline" title="The list is not available">It needs the tracker. <a href=${sharing}>Sharing</a> lists what this machine has.<//>`;
   }
-  if (isFiltered) return html`<${Empty} icon="search" title="No artifact or offer matches">Try fewer words, or another tab. Files are listed only while their owner is online.<//>`;
+  if (isFiltered) return html`<${Empty} icon="search" title="No file or folder matches">Try fewer words, or another tab. Files are listed only while their owner is online.<//>`;
   return html`<${Empty} icon="folder" title="Nothing is shared yet">
     <a href=${sharing}>Share a file or folder</a>, or run <code>fileswarm push FOLDER</code> on another machine.
   <//>`;

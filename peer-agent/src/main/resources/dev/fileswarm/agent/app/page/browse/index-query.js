@@ -9,7 +9,7 @@ const RETRY_MILLIS = 5_000;
 /**
  * Retries until there is an answer. A version never changes, so the first answer is kept.
  *
- * @param {'tree' | 'changes' | 'preview' | 'history/revision'} route
+ * @param {'tree' | 'changes' | 'preview' | 'history/revision' | 'history/present'} route
  * @param {Record<string, unknown>} query
  * @returns {{data?: any, error?: ?Error}}
  */

@@ -20,7 +20,7 @@ export function RemoveButton({ version, versions, tags, refresh }) {
   async function remove() {
     const answer = await chooseAction({
       title: `Remove ${artifact}?`,
-      text: `It has ${count(versions.length, 'version')}. What you remove is deleted from the tracker, and from this machine's snapshots and history.
+      text: `It has ${count(versions.length, 'version')}. What you remove is deleted from the tracker, and from this machine's kept copies and history.
         This cannot be undone. Pushed and downloaded files stay where they are.`,
       action: versions.length > 1 ? 'Remove all' : 'Remove',
       alternative: isRemovableAlone ? `Remove only v${number}` : undefined,

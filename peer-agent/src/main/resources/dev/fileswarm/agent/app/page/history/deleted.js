@@ -15,7 +15,7 @@ import { Pending, matcher } from '/page/widgets.js';
 
 /**
  * @import { WorkingCopy } from '/page/agent/types.js'
- * @typedef {{path: string, size: number, time: ?string}} DeletedFile
+ * @typedef {{path: string, size: number, time: ?string, isSettledConflict: boolean}} DeletedFile
  */
 
 const INTERVAL_MILLIS = 10_000;
@@ -46,7 +46,7 @@ function DeletedList({ copy, linkToFile }) {
   }
 
   const ticked = rows.filter(({ path }) => selected.has(path));
-  const chosen = ticked.length > 0 ? ticked : rows;
+  const chosen = ticked.length > 0 ? ticked : rows.filter(({ isSettledConflict }) => !isSettledConflict);
   return html`
     <div class="toolbar">
       <${SearchField} label="Filter by folder or name" value=${query} onSearch=${setQuery} />

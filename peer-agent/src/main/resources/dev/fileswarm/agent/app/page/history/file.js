@@ -18,7 +18,7 @@ import { Revisions, idOf, keyOf, titleOf } from '/page/history/revisions.js';
 import { LinkButton } from '/page/links/create.js';
 import { ActionButton, Pending } from '/page/widgets.js';
 
-/** @import { ArtifactFile, Held, Revision } from '/page/agent/types.js' */
+/** @import { ArtifactFile, Held, Revision, WorkingCopy } from '/page/agent/types.js' */
 
 const INTERVAL_MILLIS = 10_000;
 
@@ -69,7 +69,7 @@ export function FileView({ owner, name, path }) {
     <${ViewHeader} ...${header}>
       ${isFile && number && html`<${LinkButton} target=${{ artifact: `${version.reference}/${path}` }} />`}
       ${isFile && number && html`<${ActionButton} icon="download" action=${() => downloadPath(agent, version, path)}>Download<//>`}
-      ${kept && copies.length > 0 && html`<button type="button" class="primary" onClick=${() => setRestoring(kept)}>Restore ${titleOf(kept).toLowerCase()}</button>`}
+      ${kept && copies.length > 0 && html`<${RestoreButton} key=${revisions.length + Number(Boolean(restoring))} file=${file} revision=${kept} copies=${copies} onClick=${() => setRestoring(kept)} />`}
     <//>
     <div class="file-view">
       <${Card} title="History" flush>
@@ -79,6 +79,18 @@ export function FileView({ owner, name, path }) {
     </div>
     ${restoring && html`<${RestoreDialog} file=${file} revision=${restoring} copies=${copies} onClose=${closeDialog} />`}
   `;
+}
+
+/**
+ * Is left out if the only copy has that state already.
+ *
+ * @param {{file: ArtifactFile, revision: Revision, copies: WorkingCopy[], onClick: () => void}} props
+ */
+function RestoreButton({ file, revision, copies, onClick }) {
+  const [{ artifact, path }] = copies;
+  const { data: isPresent, error } = useIndexQuery('history/present', { file: { ...file, artifact }, revision: idOf(revision), folder: path });
+  if (copies.length === 1 && isPresent !== false && !error) return null;
+  return html`<button type="button" class="primary" onClick=${onClick}>Restore ${titleOf(revision).toLowerCase()}</button>`;
 }
 
 /** @param {{file: ArtifactFile, revision: Revision, base?: Revision}} props */

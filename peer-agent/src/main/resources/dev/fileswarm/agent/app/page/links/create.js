@@ -13,7 +13,7 @@ import { Picker } from '/page/picker.js';
 
 /**
  * @typedef {{artifact: string} | {content: string, name: string} | {upload: {folder: string}}} Target `artifact` is `OWNER/NAME:VERSION`, which a path may follow
- * @typedef {{name: string, url: string, expires: string, subject: string, loopback?: boolean, caveat?: ?string}} Link
+ * @typedef {{name: string, url: string, expires: string, subject: string, uses?: ?number, loopback?: boolean, caveat?: ?string}} Link
  */
 
 const GIB = 2 ** 30;

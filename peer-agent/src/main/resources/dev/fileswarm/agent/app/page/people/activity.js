@@ -1,4 +1,4 @@
-// The agent's unread notices other than messages: who came and went, uploads, and warnings.
+// The agent's unread notices other than messages: news, warnings, and who came and went.
 
 import { moment } from '/kit/format.js';
 import { usePoll } from '/kit/poll.js';
@@ -18,17 +18,23 @@ export function ActivityLog() {
   const { data, error, refresh } = usePoll((signal) => get('activity', signal), INTERVAL_MILLIS, []);
   if (!data) return html`<${Pending} what="the activity" error=${error} />`;
   if (data.length === 0) {
-    return html`<${Card}><${Empty} icon="clock" title="Nothing new">Machines that come and go, uploads and warnings appear here.<//><//>`;
+    return html`<${Card}><${Empty} icon="clock" title="Nothing new">Uploads by guests, changes by colleagues and warnings appear here.<//><//>`;
   }
   const clear = () => post('read', { numbers: data.map((entry) => entry.number) }).then(refresh);
-  return html`<${Card} title="Recent activity" actions=${html`<${ActionButton} action=${clear}>Clear<//>`} flush>
+  return html`<${Card} title="Unread" actions=${html`<${ActionButton} action=${clear}>Mark as read<//>`} flush>
     <ol class="activity">
       ${data.toReversed().map(
         ({ number, at, text, notice }) => html`<li key=${number}>
           <time class="muted">${moment(at)}</time>
-          <span class="wrap">${(WARNINGS.has(notice.type) || notice.needsAttention) && html`<${Badge} tone="warning">Warning<//> `}${text}</span>
+          <span class="wrap">${badgeOf(notice)} ${text}</span>
         </li>`,
       )}
     </ol>
   <//>`;
+}
+
+/** @param {Activity['notice']} notice */
+function badgeOf({ type, needsAttention, isNews }) {
+  if (isNews) return html`<${Badge} tone="accent">New<//>`;
+  return (WARNINGS.has(type) || needsAttention) && html`<${Badge} tone="warning">Warning<//>`;
 }

@@ -71,14 +71,14 @@ export function PushForm({ source: { path, name, own }, onUpdate, onClose }) {
   const editSnapshot = (/** @type {any} */ { target }) => setOptions({ ...options, snapshot: target.checked });
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Push</button>`;
   return html`<${Dialog} title="Push a folder" onClose=${onClose} onSubmit=${() => setStarted(true)} actions=${actions}>
-    <p class="wrap">Publishes <bdi class="mono">${request.path}</bdi> as the next version of an artifact. Hidden files are included.</p>
+    <p class="wrap">Publishes <bdi class="mono">${request.path}</bdi> as a new version, which others can download. Hidden files are included.</p>
     <label class="field">Name, or name:tag <input name="name" required spellcheck=${false} value=${request.name} onInput=${edit} /></label>
     ${own && html`<p class="muted wrap">This folder is a copy of ${own.isPrivate && 'the private '}${own.artifact}. ${describeOptions({ ...options, exclude: [] })}</p>`}
     ${nameProblem && html`<${Notice} tone="danger"><span class="wrap">${nameProblem}</span><//>`}
     <label class="field">Message (optional) <input name="message" value=${request.message} onInput=${edit} /></label>
     <label class="field">Leave out (optional, one pattern a line) <textarea name="exclude" rows="2" spellcheck=${false} value=${options.exclude.join('\n')} onInput=${editExclude} /></label>
     <label class="field">Readers (optional) <input name="readers" placeholder="@gpu, ben" spellcheck=${false} value=${request.readers} onInput=${edit} /></label>
-    <p class="muted">Naming readers makes the artifact private for good, and replaces those that it has. If you name none, an artifact keeps its readers, and a new one is open to every machine.</p>
+    <p class="muted">Naming readers makes the folder private for good, and replaces those that it has. If you name none, a folder keeps its readers, and a new one is open to every machine.</p>
     <${SnapshotOption} checked=${options.snapshot} onChange=${editSnapshot} />
     <${WatchOption} path=${own?.path ?? path} target=${request.name} checked=${request.watch} onChange=${edit} />
   <//>`;
@@ -94,7 +94,7 @@ export function parseReaders(text) {
 
 /** @param {Record<string, unknown>} input further properties of the checkbox `snapshot` */
 export function SnapshotOption(input) {
-  return html`<label class="option"><input type="checkbox" name="snapshot" ...${input} />Make a snapshot: keep a copy, so that others can get this version after later pushes</label>`;
+  return html`<label class="option"><input type="checkbox" name="snapshot" ...${input} />Keep a copy, so that others can get this version after later changes</label>`;
 }
 
 /**

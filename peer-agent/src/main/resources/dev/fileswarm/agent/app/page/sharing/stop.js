@@ -39,7 +39,7 @@ export async function chooseWithdrawn(candidates, meant, all, watches) {
     const toggle = (item) => choose(chosen.includes(item) ? chosen.filter((other) => other !== item) : [...chosen, item]);
     return html`<div class="stack">
       <p>${consequences([...inPlace, ...chosen], all, watches)}</p>
-      ${snapshots.length > 0 && html`<p>The selected snapshots are deleted, and each may be the last copy of its version. The others are still served.</p>`}
+      ${snapshots.length > 0 && html`<p>The selected copies are deleted, and each may be the last one of its version. The others are still served.</p>`}
       ${snapshots.length > MAX_NAMED && html`<button type="button" class="small" onClick=${() => choose(snapshots)}>Select all</button>`}
       ${snapshots.map((item) => html`<label class="option"><input type="checkbox" checked=${chosen.includes(item)} onChange=${() => toggle(item)} /><bdi>${item.name}</bdi></label>`)}
     </div>`;
