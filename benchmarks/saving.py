@@ -49,6 +49,7 @@ def median_save(what: str, source: Path, copies: list[Path], runs: int) -> float
     for run in range(runs + 1):
         time.sleep(PAUSE_SECONDS if run else 0)
         times.append(save([source], copies))
+    time.sleep(1)  # the update still deletes the file that it has replaced
     require_same(source, copies[-1].resolve())
     median = statistics.median(times[1:])
     for seconds in times[1:]:
