@@ -35,6 +35,7 @@ class ReadmeTest {
                 shareWithTheCommandLine(url);
                 offerWithCurl(url);
                 moveBytesWithCurl(url);
+                syncAFolder(url);
                 rollOutAFolder(url);
             } finally {
                 run(inline("for name in"), url);
@@ -73,6 +74,13 @@ class ReadmeTest {
         run(block(README, "./fileswarm --home /tmp/swarm/anna gateway"), url);
         assertThat(folder.resolve("swarm/downloads/pom.xml")).hasSameBinaryContentAs(README.resolveSibling("pom.xml"));
         assertThat(folder.resolve("swarm/LICENSE")).hasSameBinaryContentAs(README.resolveSibling("LICENSE"));
+    }
+
+    private void syncAFolder(String url) throws IOException, InterruptedException {
+        run(block(README, "mkdir /tmp/swarm/paper"), url);
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(folder.resolve("swarm/paper/draft.md")).hasContent("A first line\nA line by Ben"));
     }
 
     private void rollOutAFolder(String url) throws IOException, InterruptedException {
