@@ -9,6 +9,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
@@ -50,11 +51,10 @@ record Deletions(List<Integer> files, long sinceMillis) {
 
     /** A file that has come back no longer counts, so switching between two branches of a repository does not add up. */
     Deletions after(Supplier<Stream<EntryPair>> changes, List<TreeEntry.File> dropped, long nowMillis) {
-        List<Integer> gone = new ArrayList<>(nowMillis - sinceMillis > MEMORY.toMillis() ? List.of() : files);
+        Collection<Integer> gone = new ArrayList<>(nowMillis - sinceMillis > MEMORY.toMillis() ? List.of() : files);
         if (!gone.isEmpty())
             changes.get().forEach(pair -> {
-                if (pair.former() == null && pair.next() instanceof TreeEntry.File file)
-                    gone.remove(Integer.valueOf(hashOf(file)));
+                if (pair.former() == null && pair.next() instanceof TreeEntry.File file) gone.remove(hashOf(file));
             });
         long since = gone.isEmpty() ? nowMillis : sinceMillis;
         dropped.stream()

@@ -2,16 +2,11 @@ package dev.fileswarm.agent.cli.command.service;
 
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.CommandGroup;
-import dev.fileswarm.agent.cli.command.service.launchd.LaunchAgent;
 import dev.fileswarm.agent.cli.command.service.manager.Installation;
 import dev.fileswarm.agent.cli.command.service.manager.Service;
 import dev.fileswarm.agent.cli.command.service.manager.SystemTools;
-import dev.fileswarm.agent.cli.command.service.manager.Unit;
 import dev.fileswarm.agent.cli.command.service.systemd.SystemAccount;
-import dev.fileswarm.agent.cli.command.service.systemd.UserUnit;
-import dev.fileswarm.agent.cli.command.service.windows.LoginScript;
 import dev.fileswarm.agent.cli.process.ExitStatus;
-import dev.fileswarm.agent.platform.Platform;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,14 +92,7 @@ public final class ServiceCommand extends CommandGroup {
     abstract static class Action extends Command {
         Service service() throws IOException, InterruptedException {
             Installation installation = Installation.of(System.getProperties());
-            if (!invocation().options().system) {
-                Unit unit = switch (Platform.current()) {
-                    case LINUX -> UserUnit.of(surroundings(), home(), installation);
-                    case POSIX -> new LaunchAgent(surroundings(), home(), installation);
-                    case WINDOWS -> new LoginScript(invocation(), installation);
-                };
-                return new Service(unit, invocation());
-            }
+            if (!invocation().options().system) return OwnService.of(invocation(), installation);
             SystemTools tools = new SystemTools(surroundings().environment());
             SystemAccount.requireUsable(tools, invocation().options());
             return SystemAccount.service(

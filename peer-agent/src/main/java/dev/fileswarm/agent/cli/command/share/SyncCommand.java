@@ -9,6 +9,7 @@ import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.cli.command.service.OwnService;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.CommandFailure;
@@ -168,11 +169,11 @@ public final class SyncCommand extends Command {
     }
 
     private void announce(AgentService agent, SyncRequest request, WatchStatus status)
-            throws AgentException, IOException {
+            throws AgentException, IOException, InterruptedException {
         Reference tag = status.artifact().at(new Reference.Tag(status.tag()));
         SyncInvitation invitation = SyncInvitation.to(status);
         invitation.announce(agent, request).forEach(output()::warn);
-        if (BackgroundAgent.service(invocation()).isEmpty())
+        if (BackgroundAgent.service(invocation()).isEmpty() && !OwnService.isInstalled(invocation()))
             output().note(Advice.of("the sync pauses at the next reboot, unless a service runs the agent: ")
                     .command("service install"));
         String what = status.sync() == SyncRole.READER

@@ -105,7 +105,7 @@ public final class Service {
                         manager.startsAt());
     }
 
-    private boolean isInstalled() {
+    public boolean isInstalled() {
         return unit.isProvided() || Files.exists(unit.file());
     }
 
