@@ -13,7 +13,9 @@ LINK_MBIT = 40
 
 
 class Cluster:
-    def __init__(self, folder: Path, launcher: Path, history: History, mongod: Path | None, earlier: Path | None) -> None:
+    def __init__(
+        self, folder: Path, launcher: Path, history: History, mongod: Path | None, earlier: Path | None
+    ) -> None:
         self.history = history
         self._lab = lab = Lab(Network(1), folder, launcher, history)
         self.store = ReplicaSet([Mongod(lab, self._new_host(), mongod) for _ in range(3)]) if mongod else None

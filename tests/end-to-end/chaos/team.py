@@ -78,7 +78,8 @@ class Team:
 
     def take_turn(self, _: Random) -> None:
         machine = self._by_hand
-        if not machine or machine.run("get", REFERENCE, "--into", "synced", "--keep-both", "--give-up-after", "5").status:
+        update = ("get", REFERENCE, "--into", "synced", "--keep-both", "--give-up-after", "5")
+        if not machine or machine.run(*update).status:
             return
         self._append(machine, "by-hand.txt", self._written_by_hand)
         if machine.run("push", "synced/team", REFERENCE, "--if-current").status == 0:

@@ -64,7 +64,7 @@ class HintChainTest {
         assertThat(next).as("a hint that never returns").doesNotStartWith("gateway");
         if (next.startsWith("join")) assertThat(ran.err()).contains("fileswarm tracker");
         Ran end = follow(next);
-        return ran.err().contains("unknown command") || next.startsWith(line.split(" ")[0]) ? end : follow(line);
+        return ran.err().contains("unknown command") || next.startsWith(line.split(" ", 2)[0]) ? end : follow(line);
     }
 
     @ParameterizedTest
