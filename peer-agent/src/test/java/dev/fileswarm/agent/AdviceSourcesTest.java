@@ -51,6 +51,8 @@ class AdviceSourcesTest {
             "Config: \"# Fileswarm settings",
             "FolderGrant: \"# Written by",
             "LaunchAgent: \"<?xml",
+            "LoginScript: \"@rem Written by",
+            "SyncInvitation: \"shared a folder with you",
             "Examination: \" is not there yet",
             "ImportCommand: \"on other machines",
             "PublicAccess: \"a trusted machine",

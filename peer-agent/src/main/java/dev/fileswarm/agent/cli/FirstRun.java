@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.SignedOut;
@@ -42,10 +43,11 @@ final class FirstRun {
     private boolean askTracker() {
         if (new Invocation(surroundings, options).trackers().isNamed()) return true;
         String here = TrackerAddress.DEFAULT.url();
-        surroundings
-                .err()
-                .println(
-                        "If your team has no tracker yet, run \"fileswarm tracker\" in another terminal. It prints the join link.");
+        new Invocation(surroundings, options)
+                .output()
+                .note(Advice.of(
+                                "if your team has no tracker yet, start one in another terminal, and then press Enter here: ")
+                        .command("tracker"));
         while (true) {
             Optional<String> link = surroundings.answers().ask("Join link or tracker address [" + here + "]: ");
             if (link.isEmpty()) return false;

@@ -142,6 +142,7 @@ class HelpTest {
             send .                     | share the folder: fileswarm push . --readers NAME; for every machine: fileswarm push .
             send                       | share a file: fileswarm offer FILE --readers NAME; send text: fileswarm message NAME TEXT
             clone anna/docs            | fileswarm get anna/docs
+            clone anna/docs mine       | fileswarm get anna/docs -o mine
             restore notes.txt          | list its earlier states: fileswarm versions notes.txt; take back the last version: fileswarm rollback NAME
             history                    | list its earlier states: fileswarm versions PATH; take back the last version: fileswarm rollback NAME
             start                      | commands start the agent when they need it; start a tracker: fileswarm tracker; run the agent in this terminal: fileswarm peer

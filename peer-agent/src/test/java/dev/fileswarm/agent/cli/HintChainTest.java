@@ -80,7 +80,7 @@ class HintChainTest {
     })
     void with_nothing_running_the_first_hint_names_the_tracker_and_join(String line) {
         assertThat(user.run(line.split(" ")).err())
-                .contains("fileswarm tracker", "fileswarm join")
+                .contains("fileswarm tracker", "fileswarm join http://127.0.0.1:8420")
                 .doesNotContain("register ");
     }
 

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.OwnName;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import org.jspecify.annotations.NullMarked;
 
 /** Advises a home that has no tracker or no name yet. */
@@ -11,8 +12,10 @@ import org.jspecify.annotations.NullMarked;
 public final class FirstSteps {
     public static final Advice JOIN_OR_START = Advice.of("join a tracker with its link: ")
             .command("join 'LINK'")
-            .and("; or start one, which prints that link: ")
-            .command("tracker");
+            .and("; or start one in another terminal: ")
+            .command("tracker")
+            .and("; and join that: ")
+            .command("join " + TrackerAddress.DEFAULT.url());
 
     private FirstSteps() {}
 

@@ -60,6 +60,11 @@ public final class UnknownCommand {
                         .command("versions " + path)
                         .and("; take back the last version: ")
                         .command("rollback NAME"));
+            case "clone" ->
+                words.size() == 3 && words.stream().noneMatch(word -> word.matches("-.*|.*(#|://).*"))
+                        ? Optional.of(Advice.ofCommand(
+                                "get " + ShellWord.of(words.get(1)) + " -o " + ShellWord.of(words.get(2))))
+                        : Optional.empty();
             case "start" ->
                 Optional.of(Advice.of("commands start the agent when they need it; start a tracker: ")
                         .command("tracker")

@@ -171,7 +171,7 @@ public final class GuestLinks {
     void answered(Exchange exchange) {
         GuestLinkRecord link = exchange.link();
         if (link != null && exchange.hasSentEndOfFile() && store.countUse(link))
-            news.accept("a guest has downloaded from " + link.subject() + " by " + link.name());
+            news.accept("a guest has downloaded from " + link.subject() + " through " + link.name());
     }
 
     public static Refusal invalid() {

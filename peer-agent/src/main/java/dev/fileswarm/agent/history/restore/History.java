@@ -134,7 +134,7 @@ public final class History implements HistoryService {
             }
             throw lacking(
                     TreePaths.quote(held.artifact() + "/" + path),
-                    Advice.of("write OWNER/NAME/PATH, not a local path; this machine's folders and their names: ")
+                    Advice.of("check the path; this machine's folders and their names: ")
                             .command("shares"));
         }
     }

@@ -21,6 +21,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -41,7 +42,7 @@ record GuestLinkTarget(Invocation invocation, String text, boolean mayShare) {
     GuestLinkRequest request(AgentService agent, long lifetimeSeconds, boolean follows)
             throws AgentException, IOException, InterruptedException {
         String reference = text;
-        if (Files.exists(localPath()) && new PrivateOffers(agent).isSharedForLinks(localPath())) {
+        if (existsHere() && new PrivateOffers(agent).isSharedForLinks(localPath())) {
             share(agent); // the user means the file as it is now
             reference = ofLocalPath(agent, follows);
         } else if (isLocalPath() || mayShare) {
@@ -53,7 +54,7 @@ record GuestLinkTarget(Invocation invocation, String text, boolean mayShare) {
                     return new GuestLinkRequest(
                             null, file.content().toString(), file.name(), lifetimeSeconds, follows, null);
             } catch (CommandFailure e) {
-                if (e.status() != ExitStatus.NOT_FOUND || !Files.exists(localPath())) throw e;
+                if (e.status() != ExitStatus.NOT_FOUND || !existsHere()) throw e;
                 reference = ofLocalPath(agent, follows);
             }
         }
@@ -62,7 +63,7 @@ record GuestLinkTarget(Invocation invocation, String text, boolean mayShare) {
 
     /** {@code OWNER/NAME} looks like a relative path, which the user may have meant. */
     AgentException explain(AgentException failure) {
-        return failure.is(ErrorCode.ARTIFACT_NOT_FOUND) && !isLocalPath() && Files.exists(localPath())
+        return failure.is(ErrorCode.ARTIFACT_NOT_FOUND) && !isLocalPath() && existsHere()
                 ? failure.reworded(String.valueOf(failure.getMessage()), Advice.didYouMean(ShellWord.of("./" + text)))
                 : failure;
     }
@@ -72,6 +73,14 @@ record GuestLinkTarget(Invocation invocation, String text, boolean mayShare) {
         return LOCAL_PATH.matcher(text).matches()
                 || PathNames.current().isAbsolute(text)
                 || !PathNames.current().withSlashes(text).equals(text);
+    }
+
+    boolean existsHere() {
+        try {
+            return Files.exists(localPath());
+        } catch (InvalidPathException e) {
+            return false; // such as a version, on Windows
+        }
     }
 
     private Path localPath() {

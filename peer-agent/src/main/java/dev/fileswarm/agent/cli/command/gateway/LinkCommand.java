@@ -78,7 +78,8 @@ public final class LinkCommand extends Command {
         member().requireName();
         if (!mayStart
                 && !agent().isRunning()
-                && GatewayOptions.configured(invocation()).isEmpty()) throw withOption(GatewayService.notRunning());
+                && GatewayOptions.configured(invocation()).isEmpty())
+            throw withOption(GatewayService.notRunning(), subject);
         AgentService agent = agent().start();
         GuestLinkRequest request = folder.isPresent()
                 ? new GuestLinkRequest(null, null, null, lifetimeSeconds, follow, folder.get())
@@ -87,7 +88,7 @@ public final class LinkCommand extends Command {
             print(agent.gateway().link(request));
         } catch (AgentException e) {
             if (!e.is(ErrorCode.GATEWAY_NOT_RUNNING)) throw subject.explain(e);
-            if (!mayStart) throw withOption(e);
+            if (!mayStart) throw withOption(e, subject);
             GuestGateway gateway = new GuestGateway(invocation());
             output().note("links need the gateway, this machine's web server. " + gateway.describe());
             if (!startGateway && !new Confirmation(invocation()).ask("Start the gateway?")) throw e;
@@ -98,9 +99,10 @@ public final class LinkCommand extends Command {
     }
 
     /** The command {@code gateway} would run in the foreground, or end with the agent. */
-    private AgentException withOption(AgentException notRunning) {
+    private AgentException withOption(AgentException notRunning, GuestLinkTarget subject) {
         Advice advice = Advice.of("to start it, now and with every agent, repeat this with your other options: ")
-                .command("link " + (upload.isWanted ? "--upload " : "") + ShellWord.of(target) + " --start-gateway");
+                .command("link " + (upload.isWanted ? "--upload " : "") + ShellWord.of(target)
+                        + (!upload.isWanted && subject.existsHere() ? " --share" : "") + " --start-gateway");
         return notRunning.reworded(String.valueOf(notRunning.getMessage()), advice);
     }
 

@@ -69,22 +69,23 @@ final class ArtifactRows {
         return table;
     }
 
-    /** Tells a program's user on stderr that there are artifacts, which its output leaves out. */
-    static void noteOmitted(
+    /** Tells a program's user on stderr that there are artifacts, which its output leaves out. Returns whether it did. */
+    static boolean noteOmitted(
             Command command,
             boolean isRequested,
             @Nullable String words,
             @Nullable PeerName owner,
             Predicate<ArtifactVersion> filter)
             throws IOException {
-        if (isRequested || command.output().isForPerson()) return;
+        if (isRequested || command.output().isForPerson()) return false;
         try {
-            if (find(command, words, owner, MAX_CHECKED).stream().noneMatch(filter)) return;
+            if (find(command, words, owner, MAX_CHECKED).stream().noneMatch(filter)) return false;
             command.output()
                     .note(
                             "there are artifacts (pushed folders), which this output leaves out; add --artifacts to see them");
+            return true;
         } catch (TrackerException e) {
-            // the files have been answered, and an earlier tracker has no artifacts
+            return false; // the files have been answered, and an earlier tracker has no artifacts
         }
     }
 

@@ -100,13 +100,14 @@ public final class SearchCommand extends Command implements Lacking {
         Table table = FileRows.table(output(), found.rows());
         boolean hasOthers = hasArtifacts || !inFolders.found().items().isEmpty();
         if (!hasOthers || table.size() > 0) table.print("no file matches");
-        if (!hasOthers && table.size() == 0 && filter.words() != null && !output().isJson()) noteHowWordsMatch();
+
         if (inFolders.hasRows() && table.size() > 0) output().line("");
         inFolders.print();
         FileRows.noteAgentless(output(), found.rows());
         if (found.rows().isEmpty() && filter.extension() == null)
-            ArtifactRows.noteOmitted(
+            hasOthers |= ArtifactRows.noteOmitted(
                     this, artifacts, filter.words(), filter.owner(), version -> matches(version, filter));
+        if (!hasOthers && table.size() == 0 && filter.words() != null && !output().isJson()) noteHowWordsMatch();
         boolean isCut = found.cut() || inFolders.isCut();
         if (isCut) output().note("more files match; add words, or raise --limit");
         Map<String, Object> result =

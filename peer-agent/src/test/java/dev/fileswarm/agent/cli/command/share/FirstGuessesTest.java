@@ -137,6 +137,7 @@ class FirstGuessesTest extends TwoWritersFixture {
     @Test
     void an_empty_search_names_the_form_that_matches_inside_a_word() {
         assertThat(anna.run("search", "foto").err()).contains("fileswarm ls OWNER/NAME --include '*foto*'");
+        assertThat(anna.run("search", "docs").err()).contains("--artifacts").doesNotContain("--include");
     }
 
     @Test
