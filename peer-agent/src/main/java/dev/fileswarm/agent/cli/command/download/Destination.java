@@ -45,7 +45,7 @@ record Destination(Path folder, @Nullable String name, boolean isStdout) {
             throw invalidOutput("the path given for -o contains control characters");
         String last = output.substring(PathNames.current().withSlashes(output).lastIndexOf('/') + 1);
         try {
-            if (last.isEmpty() || last.equals(".") || last.equals(".."))
+            if ((last.isEmpty() && !output.isEmpty()) || last.equals(".") || last.equals(".."))
                 return onDisk(surroundings.resolve(base.resolve(output)), null);
             SafeFileName.chosen(last);
             return onDisk(
