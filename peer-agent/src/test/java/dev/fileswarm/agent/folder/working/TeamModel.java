@@ -20,6 +20,10 @@ final class TeamModel {
     static final class Folder {
         final Map<String, String> base = new HashMap<>();
         final Set<Map.Entry<String, String>> published = new HashSet<>();
+
+        /** The paths at which an outdated push has undone a change, since this folder received them. */
+        final Set<String> undone = new HashSet<>();
+
         boolean wasPushed;
         boolean wasOverridden;
     }
@@ -56,6 +60,7 @@ final class TeamModel {
                 .as("the dropped changes that the push names")
                 .isEqualTo(dropped);
         folders.forEach(other -> other.wasOverridden = other != folder && (other.wasOverridden || !dropped.isEmpty()));
+        folders.forEach(other -> other.undone.addAll(dropped));
         disk.entrySet().stream()
                 .filter(file -> differ(disk, folder.base, file.getKey()))
                 .forEach(folder.published::add);
@@ -75,8 +80,12 @@ final class TeamModel {
     void updated(
             Folder folder, List<String> asked, Map<String, String> before, Map<String, String> after, String notes) {
         for (String path : PATHS) {
-            boolean isEdited = differ(before, folder.base, path) && differ(before, latest, path);
-            boolean isRestored = !before.containsKey(path) && (!folder.wasPushed || differ(latest, folder.base, path));
+            // If the update finds a version that both sides come from, an undone change stays as an edit.
+            boolean isRescued =
+                    folder.undone.contains(path) && differ(before, latest, path) && !differ(before, after, path);
+            boolean isEdited = isRescued || (differ(before, folder.base, path) && differ(before, latest, path));
+            boolean isRestored =
+                    !isRescued && !before.containsKey(path) && (!folder.wasPushed || differ(latest, folder.base, path));
             boolean stays = !asked.contains(path) || (isEdited && !isRestored);
             assertThat(after.get(path)).as(path).isEqualTo((stays ? before : latest).get(path));
             // After an outdated push, an added file may undo a pushed deletion, and is named too.
@@ -105,6 +114,7 @@ final class TeamModel {
     }
 
     void received(Folder folder, List<String> paths) {
+        paths.forEach(folder.undone::remove);
         paths.forEach(path -> folder.base.compute(path, (_, _) -> latest.get(path)));
     }
 
