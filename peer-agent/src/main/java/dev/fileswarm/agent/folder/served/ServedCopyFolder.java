@@ -13,6 +13,7 @@ import dev.fileswarm.agent.content.tree.BlockHashFile;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -108,6 +109,9 @@ public record ServedCopyFolder(Path path) {
                 Files.deleteIfExists(recordFile());
             }
             Folders.deleteRecursively(path);
+        } catch (DirectoryNotEmptyException e) {
+            // On Windows and FUSE, a deleted file keeps its name while a reader has it open.
+            log.info("{} is still in use, and is deleted at the next start", path);
         } catch (IOException e) {
             log.warn("cannot delete {}: {}", path, e.toString());
         }
