@@ -55,7 +55,9 @@ class SyncTest extends SyncFixture {
         assertThat(awaitEqual(TEAM)).isEqualTo(Map.of("a.txt", "Ben's", "renamed/b.txt", "bee"));
         assertThat(statusOf("anna").version()).isEqualTo(3);
         assertThat(statusOf("ben").recent().stream().map(SyncChange::summary))
-                .containsExactly("carl changed \"renamed/b.txt\", \"sub/b.txt\" in v3", "ben changed \"a.txt\" in v2");
+                .containsExactly(
+                        "carl changed \"renamed/b.txt\", \"sub/b.txt\" (1 deleted or renamed) in v3",
+                        "ben changed \"a.txt\" in v2");
     }
 
     @Test

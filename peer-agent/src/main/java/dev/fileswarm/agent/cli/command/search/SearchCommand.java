@@ -107,7 +107,12 @@ public final class SearchCommand extends Command implements Lacking {
         if (found.rows().isEmpty() && filter.extension() == null)
             hasOthers |= ArtifactRows.noteOmitted(
                     this, artifacts, filter.words(), filter.owner(), version -> matches(version, filter));
-        if (!hasOthers && table.size() == 0 && filter.words() != null && !output().isJson()) noteHowWordsMatch();
+        if (!hasOthers
+                && table.size() == 0
+                && filter.words() != null
+                && minSize == null
+                && maxSize == null
+                && !output().isJson()) noteHowWordsMatch();
         boolean isCut = found.cut() || inFolders.isCut();
         if (isCut) output().note("more files match; add words, or raise --limit");
         Map<String, Object> result =

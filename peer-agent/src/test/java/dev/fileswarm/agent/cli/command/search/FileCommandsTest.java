@@ -496,7 +496,9 @@ class FileCommandsTest {
         var ran = new CommandLineRunner(folder.resolve("fresh")).run("list");
 
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).contains("http://127.0.0.1:8420").contains("start one: fileswarm tracker");
+        assertThat(ran.err())
+                .contains("http://127.0.0.1:8420")
+                .contains("start one in another terminal: fileswarm tracker");
         assertThat(ran.err()).doesNotContain("\tat ");
     }
 }
