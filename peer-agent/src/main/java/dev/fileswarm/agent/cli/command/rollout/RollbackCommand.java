@@ -66,8 +66,11 @@ public final class RollbackCommand extends Command {
         RolloutRequest request = new RolloutRequest(reference, tag, strategy.strategy(/* soakSeconds= */ 0));
         AgentService agent = agent().start();
         Reference target = agent.trees().rollbackTarget(request, further);
-        boolean isSynced =
-                SyncMark.in(agent.trees().resolve(reference).version().attributes()) != SyncMark.NONE;
+        boolean isSynced = SyncMark.in(agent.trees()
+                        .resolve(target.withSelector(reference.selector()))
+                        .version()
+                        .attributes())
+                != SyncMark.NONE;
         TagMoves.provideSource(invocation(), agent, target, /* isRequired= */ isSynced);
         TagChange change = agent.trees().rollBack(request, further);
         Map<String, @Nullable Object> fields = TagMoves.announce(invocation(), "rolling back to", change, tag, goal);
