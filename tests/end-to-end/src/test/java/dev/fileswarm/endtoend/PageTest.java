@@ -472,6 +472,9 @@ class PageTest {
 
         browser.click("main a", "News");
         browser.await(".activity li", "petes-notes.txt");
+        assertThat(browser.await(".activity li", "a guest has downloaded").getText())
+                .contains("New")
+                .doesNotContain("Warning");
         checkLook("agent-activity");
     }
 

@@ -50,7 +50,7 @@ export function App() {
   const nav = SECTIONS.map(({ key, label, icon }) => ({
     label,
     icon,
-    href: href(key === 'people' && agent.unreadNews > 0 && agent.unreadMessages === 0 ? [key, 'activity'] : [key]),
+    href: href([key]),
     current: key === section,
     count: counts[key] || undefined,
   }));

@@ -98,7 +98,7 @@ export function ArtifactView({ owner, name }) {
       <${Stat} label=${`Pushed by ${pushedBy(version)}`} value=${ago(version.time)} hint=${moment(version.time)} />
     <//></div>
     <p class="folder-line muted">v${version.number}, ${size(version.size)}, by ${pushedBy(version)}, ${ago(version.time)}</p>
-    <${Tabs} label="Folder" items=${tabs} />
+    <${Tabs} label="Views of the folder" items=${tabs} />
     ${tab === 'versions' && html`<${Versions} versions=${versions} tags=${tags} linkTo=${linkTo} />`}
     ${tab === 'changes' && html`<${Changes} artifact=${artifact} version=${version} versions=${versions} linkToFile=${linkToFile} />`}
     ${tab === 'deleted' && held && html`<${DeletedFiles} copies=${copies} linkToFile=${linkToFile} />`}
