@@ -83,7 +83,7 @@ class JoinTest {
         Fileswarm nobody = Fileswarm.at(folder.resolve("nobody"));
 
         assertThat(nobody.run("offer", folder.toString()).expect(4).err())
-                .containsPattern("try: \\S+/fileswarm register \\S+ \\(or any other name\\)");
+                .containsPattern("try: .*: \\S+/fileswarm join 'LINK'; .*: \\S+/fileswarm tracker");
         assertThat(nobody.run("get", "x").status()).isNotZero();
         assertThat(nobody.run("lits").expect(2).err()).contains("did you mean \"list\"");
     }
