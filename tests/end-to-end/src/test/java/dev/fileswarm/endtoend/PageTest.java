@@ -191,7 +191,7 @@ class PageTest {
                 .doesNotContain("An earlier version");
         browser.click("nav a", "Browse");
         assertThat(browser.await("main", "The list is not available").getText())
-                .doesNotContain("Nothing is shared", "0 artifacts");
+                .doesNotContain("Nothing is shared", "0 folders");
         browser.click("nav a", "Machines");
         assertThat(browser.await("main", "Everyone").getText()).doesNotContain("0 other machines");
     }

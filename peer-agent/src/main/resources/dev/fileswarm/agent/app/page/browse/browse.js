@@ -209,7 +209,7 @@ function fileRows(offers) {
 function totalsOf(rows) {
   const artifacts = rows.filter((row) => row.version).length;
   const bytes = rows.reduce((sum, row) => sum + row.size, 0);
-  return `${count(artifacts, 'artifact')} and ${count(rows.length - artifacts, 'file')}, ${size(bytes)} in total`;
+  return `${count(artifacts, 'folder')} and ${count(rows.length - artifacts, 'file')}, ${size(bytes)} in total`;
 }
 
 /**
