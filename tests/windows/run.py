@@ -288,8 +288,9 @@ class WindowsTest(unittest.TestCase):
         self.anna.run("get", "benno/japan", "-o", self.linux / "japan")
         self.assertEqual({".fileswarmignore", deep, "large.bin", "sub/b.txt"}, set(contents(self.linux / "japan")))
         self.assertIn("of the private benno/japan", self.ben.run("offer", source / "sub/b.txt"))
-        self.assertIn("is a local path", self.ben.run("versions", source, status=2))
-        self.assertIn('push "' + on_windows(WORK / "src/a b"), self.link_to_unpushed())
+        self.assertIn("latest", self.ben.run("versions", source))
+        self.assertIn("is a local path", self.ben.run("writers", source, status=2))
+        self.assertIn('link "' + on_windows(WORK / "src/a b"), self.link_to_unpushed())
 
         self.ben.run("gateway", "--port", "0")
         link = re.search(r"http://\S+", self.ben.run("link", source / "sub/b.txt", "--quiet"))
