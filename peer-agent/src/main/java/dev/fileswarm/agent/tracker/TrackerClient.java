@@ -239,7 +239,7 @@ public final class TrackerClient implements AutoCloseable {
         return get(new Query("/peers/" + Query.segment(name)), PEER);
     }
 
-    /** False for a name that is no machine, such as that of a writer's key. */
+    /** Returns false if no machine has the name, as for the label of a writer key. */
     public boolean isOnline(PeerName name) throws TrackerException {
         try {
             return peer(name).online();

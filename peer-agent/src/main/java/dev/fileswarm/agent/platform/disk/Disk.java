@@ -60,7 +60,7 @@ public interface Disk {
         change.run();
     }
 
-    /** Deletes a file or an empty folder, if it exists. A read-only or briefly open file is no obstacle. */
+    /** Deletes a file or an empty folder, if it exists. It also deletes a read-only file, and retries a briefly open one. */
     default void delete(Path path) throws IOException {
         Files.deleteIfExists(path);
     }

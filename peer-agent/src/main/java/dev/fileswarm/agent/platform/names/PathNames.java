@@ -46,6 +46,6 @@ public interface PathNames {
     /** A path of this system as text, with a slash for each separator. */
     String withSlashes(String text);
 
-    /** A word of the user's as a path. It may as well be a reference or a pattern, so a character that the system forbids is no error. */
+    /** Parses an argument as a path. It accepts characters that the system forbids, since the argument may be a reference or a pattern. */
     Path parse(String text);
 }

@@ -81,7 +81,7 @@ public record WatchStatus(
         };
     }
 
-    /** Whether a plain watch holds because another machine has pushed a version. That is no fault. */
+    /** Whether a plain watch holds because another machine has pushed a version. That hold is not an error. */
     @JsonIgnore
     public boolean isOvertaken() {
         return sync == null && state == State.HELD && behind != null && behind > version;

@@ -127,7 +127,7 @@ public final class SyncCommand extends Command {
         return ExitStatus.OK;
     }
 
-    /** Whoever was invited, and forgets the owner, would start a second folder that nobody else has. */
+    /** Without the owner in the name, an invited user would create a second artifact instead of joining the first. */
     private void refuseNamesake(Reference own) throws IOException {
         List<ArtifactId> others = member().lookups().run(lookups -> lookups.namesakes(own.name()));
         if (others.isEmpty() || !writers.isEmpty() || !readers.isEmpty()) return;
