@@ -91,6 +91,11 @@ class HintChainTest {
     }
 
     @Test
+    void link_keeps_its_error_code_in_a_home_without_a_name() {
+        assertThat(user.run("link", "talk.pdf", "--json").err()).contains("\"code\":\"gateway-not-running\"");
+    }
+
+    @Test
     void the_hints_lead_from_nothing_to_a_link() {
         assertThat(follow("link talk.pdf").out()).contains("/links/");
     }

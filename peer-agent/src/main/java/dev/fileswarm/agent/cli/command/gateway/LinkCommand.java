@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.gateway;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.FirstSteps;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.GuestGateway;
 import dev.fileswarm.agent.cli.command.Command;
@@ -75,7 +76,6 @@ public final class LinkCommand extends Command {
         GuestLinkTarget subject = new GuestLinkTarget(invocation(), target, share);
         if (folder.isEmpty()) subject.requireWellFormed();
         boolean mayStart = startGateway || new Confirmation(invocation()).isInteractive();
-        member().requireName();
         if (!mayStart
                 && !agent().isRunning()
                 && GatewayOptions.configured(invocation()).isEmpty())
@@ -100,6 +100,8 @@ public final class LinkCommand extends Command {
 
     /** The command {@code gateway} would run in the foreground, or end with the agent. */
     private AgentException withOption(AgentException notRunning, GuestLinkTarget subject) {
+        if (config().name().isEmpty())
+            return notRunning.reworded(String.valueOf(notRunning.getMessage()), FirstSteps.howToGetName(invocation()));
         Advice advice = Advice.of("to start it, now and with every agent, repeat this with your other options: ")
                 .command("link " + (upload.isWanted ? "--upload " : "") + ShellWord.of(target)
                         + (!upload.isWanted && subject.existsHere() ? " --share" : "") + " --start-gateway");
