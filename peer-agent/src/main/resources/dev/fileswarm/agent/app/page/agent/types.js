@@ -62,8 +62,8 @@
  * @typedef {{exclude: string[], links: 'INSIDE_ONLY' | 'KEEP_OUTSIDE' | 'FOLLOW', snapshot: boolean}} PushOptions
  * @typedef {{path: string, artifact: string, tag: string, parts: {version: number, path: string, include: string[], exclude: string[]}[],
  *   isPrivate: boolean, lastPush: ?PushOptions}} WorkingCopy
- * @typedef {{name: string, path: string, artifact: string, copies: {reference: string, path: string}[], workingCopy: ?WorkingCopy,
- *   versions: number[], isPrivate: ?boolean, readers: ?string[], writers: ?string[], edited: ?number, tagVersion: ?number,
+ * @typedef {{name: string, path: string, artifact: string, copies: {reference: string, origin: Served['origin'], path: string}[],
+ *   workingCopy: ?WorkingCopy, versions: number[], isPrivate: ?boolean, readers: ?string[], writers: ?string[], edited: ?number, tagVersion: ?number,
  *   hasNewer: ?boolean, isPart: boolean}} ServedFolder
  * @typedef {{path: string, artifact: string, tag: string, version: number, state: 'current' | 'pending' | 'waiting' | 'held',
  *   activity: string, problem: ?string, advice: string, polling: ?string, sync: ?('writer' | 'reader'), behind: ?number,

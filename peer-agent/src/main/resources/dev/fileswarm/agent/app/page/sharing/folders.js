@@ -49,9 +49,9 @@ export function Folders({ copies, query, reload, stopSharing }) {
     const reference = referenceOf(folder);
     const versions = folder.versions.map((number) => `${folder.artifact}:v${number}`);
     const mayPush = writers?.some((writer) => writer.toLowerCase() === self) ?? true;
-    const isOwn = (/** @type {Served} */ item) => folder.copies.some(({ reference, path }) => reference === item.name && path === item.path);
     // A watch that has stopped may serve nothing, as after an unmount.
-    const served = folder.copies.length > 0 ? copies.filter(isOwn) : [{ origin: /** @type {const} */ ('pushed'), isTree: true, name, path: folder.path }];
+    const ownCopies = folder.copies.length > 0 ? folder.copies : [{ origin: /** @type {const} */ ('pushed'), reference: name, path: folder.path }];
+    const served = ownCopies.map((own) => ({ origin: own.origin, isTree: true, name: own.reference, path: own.path }));
     const takesTurns = copy && !watch?.sync;
     /** @type {(label: string, icon: string, type: typeof PushAgainDialog) => unknown} */
     const button = (label, icon, type) =>

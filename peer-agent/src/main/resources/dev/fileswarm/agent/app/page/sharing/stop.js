@@ -59,9 +59,11 @@ function consequences(withdrawn, all, watches) {
   // The agent withdraws by path, which covers everything below a folder, and a snapshot by its name.
   const folders = withdrawn.filter((item) => item.isTree && item.origin !== 'snapshot').map((item) => `${item.path}/`);
   const isCovered = (/** @type {{path: string}} */ { path }) => folders.some((folder) => `${path}/`.startsWith(folder));
-  const named = new Set(withdrawn);
+  // The row and the list are loaded separately, so they may name different versions of one folder.
+  const withoutVersion = (/** @type {Withdrawn} */ { name, path }) => `${name.replace(/:v\d+$/, '')} ${path}`;
+  const named = new Set(withdrawn.map(withoutVersion));
   const snapshots = withdrawn.filter((item) => item.origin === 'snapshot').map((item) => item.name);
-  const below = all.filter((item) => !named.has(item) && item.origin !== 'snapshot' && isCovered(item));
+  const below = all.filter((item) => !named.has(withoutVersion(item)) && item.origin !== 'snapshot' && isCovered(item));
   const ended = watches.filter((watch) => isCovered(watch) || snapshots.includes(`${watch.artifact}:v${watch.version}`));
   const sentences = [
     withdrawn.length <= MAX_NAMED && `Machines will no longer get ${withdrawn.map((item) => item.name).join(', ')} from this machine.`,
