@@ -60,7 +60,7 @@ def median_save(what: str, source: Path, copies: list[Path], runs: int) -> float
 
 def beside_syncthing(hosts: Cluster, folder: Path, ours: float, name: str, settings: FolderSettings, runs: int) -> None:
     with syncthing(hosts, folder, settings, filled=True) as peer:
-        wait_until(lambda: all(map(peer.is_idle, peer.members)), pause_seconds=1)
+        wait_until(peer.is_settled, pause_seconds=1)
         copies = [peer.copy(host) for host in hosts.receivers]
         theirs = median_save(f"  Syncthing, {name}", peer.copy(PUBLISHER), copies, runs)
     for host in peer.members:

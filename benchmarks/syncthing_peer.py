@@ -108,9 +108,17 @@ class Syncthing:
             return False
         return len([other for other in others if other["connected"]]) == len(self.members) - 1
 
-    def is_idle(self, host: int) -> bool:
-        status = self.call(host, "GET", "db/status?folder=f")
-        return bool(status["state"] == "idle" and status["localFiles"] and not status["needTotalItems"])
+    def is_settled(self) -> bool:
+        """An instance is also idle before the others' indexes arrive. A save at that time can lose against them."""
+        statuses = {self.ids[host]: self.call(host, "GET", "db/status?folder=f") for host in self.members}
+        sequences = {device: status["sequence"] for device, status in statuses.items()}
+        return all(
+            status["state"] == "idle"
+            and status["localFiles"]
+            and not status["needTotalItems"]
+            and (status["remoteSequence"] or {}) | {device: status["sequence"]} == sequences
+            for device, status in statuses.items()
+        )
 
     def send(self, files: list[Path]) -> float:
         """Seconds from the request for a scan until every receiver has these files of the source's top folder."""
