@@ -10,11 +10,9 @@ public final class DialFailedException extends Exception {
         UNREACHABLE,
         /** It is there, and has as many links as it wants: later it may work. */
         FULL,
-        /** The peer has blocked this one, or is blocked here. */
-        BLOCKED,
         /** The credential of one of the two is not good now: a heartbeat to the tracker brings a new one. */
         CREDENTIAL,
-        /** It is not who it says it is, or speaks no common version: asking again does not help. */
+        /** One of the two has blocked the other, the peer has an unexpected key, or they speak no common version. */
         REFUSED
     }
 

@@ -124,15 +124,11 @@ final class PeerRoll {
         switch (event.kind()) {
             case UNREACHABLE -> sources.lost(event.peer(), event.why(), nowNanos);
             case FULL -> sources.full(event.peer(), event.why(), nowNanos);
-            case CREDENTIAL, BLOCKED -> {
+            case CREDENTIAL, REFUSED -> {
                 boolean isNews = !sources.lastWhy(event.peer()).equals(event.why());
-                if (event.kind() == DialFailedException.Kind.BLOCKED) blocked(event.peer(), event.why(), nowNanos);
-                else sources.lost(event.peer(), event.why(), nowNanos);
+                boolean isForEver = event.kind() == DialFailedException.Kind.REFUSED && sources.isOnlyOne();
+                lose(event.peer(), event.why(), isForEver, nowNanos);
                 if (isNews) actions.add(new DownloadAction.TellNote(event.peer() + ": " + event.why()));
-            }
-            case REFUSED -> {
-                sources.dismiss(event.peer(), event.why());
-                actions.add(new DownloadAction.TellNote(event.peer() + ": " + event.why()));
             }
         }
     }
@@ -143,8 +139,7 @@ final class PeerRoll {
         leave(event.peer());
         tally.left(event.peer(), nowNanos);
         switch (event.reason()) {
-            case VERSION, KEY_CHANGED -> sources.dismiss(event.peer(), why);
-            case BLOCKED -> blocked(event.peer(), why, nowNanos);
+            case VERSION, KEY_CHANGED, BLOCKED -> lose(event.peer(), why, sources.isOnlyOne(), nowNanos);
             case DUPLICATE -> sources.replaced(event.peer());
             // several came at once for its last place
             case TOO_MANY_LINKS -> sources.full(event.peer(), why, nowNanos);
@@ -157,9 +152,12 @@ final class PeerRoll {
         actions.add(new DownloadAction.TellNote(event.peer() + " disconnected: " + why));
     }
 
-    /** A block or a ban may be lifted while the download waits. Only a download from one named peer fails instead. */
-    private void blocked(PeerName peer, String why, long nowNanos) {
-        if (sources.isOnlyOne()) sources.dismiss(peer, why);
+    /**
+     * A refusal can end while the download waits: a block is lifted, an agent is upgraded, or the tracker lists the new key. So callers
+     * dismiss a refusing peer only if the download may use no other, which then fails at once.
+     */
+    private void lose(PeerName peer, String why, boolean isForEver, long nowNanos) {
+        if (isForEver) sources.dismiss(peer, why);
         else sources.lost(peer, why, nowNanos);
     }
 
@@ -199,8 +197,7 @@ final class PeerRoll {
         if (!isLinked(peer)) return;
         leave(peer);
         tally.left(peer, nowNanos);
-        if (isForEver) sources.dismiss(peer, why);
-        else sources.lost(peer, why, nowNanos);
+        lose(peer, why, isForEver, nowNanos);
         actions.add(new DownloadAction.Drop(peer, Follow.Wish.DONE));
         actions.add(new DownloadAction.TellNote(peer + " " + why));
     }

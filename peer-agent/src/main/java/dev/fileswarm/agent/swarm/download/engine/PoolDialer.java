@@ -23,9 +23,8 @@ public final class PoolDialer implements PeerDialer {
 
     private static DialFailedException.Kind kindOf(PeerUnavailableException e) {
         return switch (e.reason()) {
-            case BLOCKED -> DialFailedException.Kind.BLOCKED;
             case CREDENTIAL -> DialFailedException.Kind.CREDENTIAL;
-            case VERSION, KEY_CHANGED -> DialFailedException.Kind.REFUSED;
+            case BLOCKED, VERSION, KEY_CHANGED -> DialFailedException.Kind.REFUSED;
             case TOO_MANY_LINKS -> DialFailedException.Kind.FULL;
             case DONE, SHUTTING_DOWN, PROTOCOL_ERROR, TIMED_OUT, FLOODING, DUPLICATE, LOST ->
                 DialFailedException.Kind.UNREACHABLE;

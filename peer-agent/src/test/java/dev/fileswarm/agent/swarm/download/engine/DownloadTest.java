@@ -234,18 +234,20 @@ class DownloadTest {
         assertThat(blockHashesAsked()).singleElement().matches(ask -> ask.peer().equals(first.peer()));
     }
 
-    static List<DownloadEvent> signsOfABlock() {
+    static List<DownloadEvent> refusalsThatCanEnd() {
         return List.of(
-                new DownloadEvent.DialFailed(ANN, DialFailedException.Kind.BLOCKED, "it is blocked here"),
+                new DownloadEvent.DialFailed(ANN, DialFailedException.Kind.REFUSED, "it has another key"),
                 new DownloadEvent.Gone(ANN, CloseReason.BLOCKED, "ann is blocked here"),
+                new DownloadEvent.Gone(ANN, CloseReason.KEY_CHANGED, "ann has another key"),
+                new DownloadEvent.Gone(ANN, CloseReason.VERSION, "ann is too old"),
                 new DownloadEvent.Refused(ANN, 0, RefuseReason.BLOCKED, "blocked here"));
     }
 
     @ParameterizedTest
-    @MethodSource("signsOfABlock")
-    void a_blocked_source_is_dialled_again_after_a_pause(DownloadEvent block) {
+    @MethodSource("refusalsThatCanEnd")
+    void a_refusing_source_is_dialled_again_after_a_pause(DownloadEvent refusal) {
         done.clear();
-        tell(block);
+        tell(refusal);
         assertThat(done).noneMatch(DownloadAction.Dial.class::isInstance);
 
         nowNanos += 2 * VirtualTime.SECOND;
@@ -257,7 +259,7 @@ class DownloadTest {
     }
 
     @ParameterizedTest
-    @MethodSource("signsOfABlock")
+    @MethodSource("refusalsThatCanEnd")
     void a_block_ends_a_download_from_one_named_peer(DownloadEvent block) {
         Download named = new Download(DownloadPlan.whole(content, 1).onlyFrom(ANN), ChunkSet.none(1), null, 0);
         Source source = new Source(ANN, PeerKey.of(new byte[PeerKey.BYTES]), List.of());
