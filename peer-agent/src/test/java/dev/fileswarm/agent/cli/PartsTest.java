@@ -145,6 +145,31 @@ class PartsTest {
     }
 
     @Test
+    void interrupting_the_get_of_a_paused_download_names_resume() throws InterruptedException {
+        startSlowDownload();
+        succeed(ben, "pause", "d");
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Thread get = Thread.startVirtualThread(
+                () -> Main.run(ben.surroundings(new ByteArrayOutputStream(), err), List.of("get", "anna/d")));
+        await().until(() -> err.toString(StandardCharsets.UTF_8).contains("d is paused"));
+        err.reset();
+
+        get.interrupt();
+        get.join();
+
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("interrupted", "resume d")
+                .doesNotContain("same command");
+    }
+
+    @Test
+    void shares_gives_a_part_the_size_of_its_files() {
+        get(ben, "anna/d", "--include", "m1.bin");
+
+        assertThat(ben.run("shares", "--json").out()).contains("\"size\":" + FIRST.length + ",");
+    }
+
+    @Test
     void a_full_pipe_holds_up_no_other_reader_and_keeps_only_a_window() throws IOException {
         // More than the sockets between the agent and the command can buffer.
         Path big = Files.write(source.resolve("big"), randomBytes(4, 48 * MIB));

@@ -26,7 +26,7 @@ public final class StoredTrees {
         return recorded(storeFolder).stream().flatMap(StoredTrees::load).toList();
     }
 
-    /** A copy with its size, which for a download by path is that of the files at that path. */
+    /** A copy with its size, which for a part of a version is that of its selected files. */
     public record Sized(ServedCopy copy, long sizeBytes) {}
 
     /** Like {@link #list}, with sizes. */
@@ -37,7 +37,7 @@ public final class StoredTrees {
     }
 
     private static long sizeOf(ServedCopy copy, ServedCopyFolder folder) {
-        if (folder.metadata().hasRootPath()) {
+        if (isPart(copy, folder)) {
             try (TreeIndex view = folder.metadata().openIndex()) {
                 return copy.selection().within(view).bytesOf(view);
             } catch (IOException | UncheckedIOException e) {
@@ -63,9 +63,13 @@ public final class StoredTrees {
                         copy.origin().name().toLowerCase(Locale.ROOT),
                         copy.body(),
                         copy.path(),
-                        copy.include().isEmpty()
-                                && copy.exclude().isEmpty()
-                                && !folder.metadata().hasRootPath()));
+                        !isPart(copy, folder)));
+    }
+
+    private static boolean isPart(ServedCopy copy, ServedCopyFolder folder) {
+        return !copy.include().isEmpty()
+                || !copy.exclude().isEmpty()
+                || folder.metadata().hasRootPath();
     }
 
     /** Returns the folders of an artifact's snapshots, by version number. */

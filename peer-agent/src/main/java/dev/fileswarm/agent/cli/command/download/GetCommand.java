@@ -136,6 +136,9 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
     /** The download that this command began in an agent which has exited. A tag is not resolved again. */
     private @Nullable FetchRequest begun;
 
+    /** The name of the awaited download while it is paused. Repeating the command would only wait for it again. */
+    private volatile @Nullable String paused;
+
     /** A checkpoint describes one download to a disk. */
     @Override
     protected boolean needsOwnProcess() {
@@ -196,8 +199,11 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         try {
             return Farewell.before(() -> get(destination, transfer));
         } catch (InterruptedException e) {
+            String name = paused;
             throw new CommandFailure(
-                    ErrorCode.INTERRUPTED, "interrupted", Advice.toRepeat("run the same command again to resume"));
+                    ErrorCode.INTERRUPTED,
+                    "interrupted",
+                    name == null ? Advice.toRepeat("run the same command again to resume") : toResume(name));
         }
     }
 
@@ -325,9 +331,9 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                 .and("\"");
     }
 
-    private void notePaused(String name) {
-        output().warn(Advice.of("the download of " + name + " is paused; to continue it, run: ")
-                .command("resume " + ShellWord.of(name)));
+    private static Advice toResume(String name) {
+        return Advice.of("the download of " + name + " is paused; to continue it, run: ")
+                .command("resume " + ShellWord.of(name));
     }
 
     private GetQueue.Transfer prepared(Destination destination) {
@@ -346,7 +352,9 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
                 if (!isResumed || !event.equals(joining)) listener.on(event);
                 if (!(event instanceof AgentEvent.Progress progress)) return;
                 boolean isPaused = DownloadStatus.PAUSED.equals(progress.waitingFor());
-                if (!wasPaused.getAndSet(isPaused) && isPaused) notePaused(request.fileName());
+                if (wasPaused.getAndSet(isPaused) == isPaused) return;
+                paused = isPaused ? request.fileName() : null;
+                if (isPaused) output().warn(toResume(request.fileName()));
             });
         };
     }
