@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service.event;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.fileswarm.agent.base.text.Advice;
@@ -58,6 +59,16 @@ public sealed interface Notice {
                     TrackerRefused _,
                     AgentStopped _ -> false;
             case Note note -> note.needsAttention();
+        };
+    }
+
+    /** Whether {@code inbox} shows it without {@code --all}. */
+    @JsonIgnore
+    default boolean isForInbox() {
+        return switch (this) {
+            case Message _, PrivateText _, PrivateOpened _, PrivateClosed _, PrivateBroke _, Unshared _ -> true;
+            case Note note -> note.needsAttention();
+            default -> false;
         };
     }
 

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.access.WatchReport;
 import dev.fileswarm.agent.cli.command.Command;
@@ -53,8 +54,24 @@ public final class StatusCommand extends Command {
         fields.put("running", true);
         printHistory(agent.get(), fields);
         fields.putAll(WatchReport.of(invocation()).print(output()));
+        if (output().isForPerson()) noteUnread(agent.get());
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    private void noteUnread(AgentService agent) throws IOException {
+        long count;
+        try {
+            count = agent.people().unread().stream()
+                    .filter(entry -> entry.notice().isForInbox())
+                    .count();
+        } catch (AgentException | AgentEndedException | ConnectException e) {
+            return; // it has just ended
+        }
+        if (count > 0)
+            output().note(Advice.of(Count.of(count, "unread message") + "; see \"")
+                    .command("inbox")
+                    .and("\""));
     }
 
     /** A pipe gets no new line on stdout. */

@@ -47,7 +47,7 @@ public final class InboxCommand extends Command {
     }
 
     private void show(PeopleService people, NoticeEntry entry) throws AgentException, IOException {
-        if (!all && !isForPeople(entry.notice())) return;
+        if (!all && !entry.notice().isForInbox()) return;
         if (entry.notice() instanceof Notice.Note note && !all && !output().isForPerson()) {
             // A program gets such rows only with --all.
             if (note.isNews() && !output().isJson()) output().news(NoticeText.of(entry, output()));
@@ -60,18 +60,5 @@ public final class InboxCommand extends Command {
         }
         output().requireWritten();
         people.markRead(List.of(entry.number()));
-    }
-
-    private static boolean isForPeople(Notice notice) {
-        return switch (notice) {
-            case Notice.Message _,
-                    Notice.PrivateText _,
-                    Notice.PrivateOpened _,
-                    Notice.PrivateClosed _,
-                    Notice.PrivateBroke _,
-                    Notice.Unshared _ -> true;
-            case Notice.Note note -> note.needsAttention();
-            default -> false;
-        };
     }
 }

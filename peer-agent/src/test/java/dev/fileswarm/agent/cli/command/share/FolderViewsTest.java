@@ -240,6 +240,18 @@ class FolderViewsTest {
     }
 
     @Test
+    void status_counts_an_invitation_until_it_is_read() {
+        assertThat(anna.run("sync", annas.toString(), "docs", "--with", "ben").err())
+                .contains("pauses at the next reboot");
+
+        await().untilAsserted(
+                        () -> assertThat(terminal(ben).run("status").err()).containsPattern("1 unread message.*inbox"));
+        assertThat(ben.run("status").toString()).doesNotContain("unread");
+        succeed(ben, "inbox");
+        assertThat(terminal(ben).run("status").err()).doesNotContain("unread");
+    }
+
+    @Test
     void withdrawing_a_sync_warns_of_what_only_this_machine_has() throws IOException {
         succeed(anna, "sync", annas.toString(), "docs", "--with", "ben");
         Files.writeString(annas.resolve(".env"), "PASSWORD=example");
