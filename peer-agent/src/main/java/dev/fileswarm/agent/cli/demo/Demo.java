@@ -40,7 +40,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Shares a file on this machine, and then shows three rollouts: a folder, a small change, and a bad version that is rolled back. */
+/** Shares a file and syncs a folder on this machine, and then shows three rollouts: a folder, a small change, and a bad version that is rolled back. */
 @NullMarked
 public final class Demo implements AutoCloseable {
     private static final String PUBLISHER = "anna";
@@ -82,6 +82,7 @@ public final class Demo implements AutoCloseable {
         startPeers(tracker);
 
         boolean isIdentical = shareFile();
+        syncFolder();
 
         boolean showsRollouts = Ability.SUBSCRIPTIONS.isAvailable();
         if (showsRollouts) {
@@ -159,6 +160,29 @@ public final class Demo implements AutoCloseable {
             isIdentical &= file.isIdenticalTo(downloads.resolve(found.name()));
         }
         return isIdentical;
+    }
+
+    /** Fails unless each save arrives intact. */
+    private void syncFolder() throws IOException, InterruptedException, AgentException, DemoFailure {
+        String colleague = SUBSCRIBERS.getFirst();
+        String artifact = PUBLISHER + "/" + DemoPaper.NAME;
+        DemoPaper own = new DemoPaper(agent(PUBLISHER), folder.resolve(DemoPaper.NAME));
+        DemoPaper copy = new DemoPaper(agent(colleague), folder.resolve(colleague + "s-" + DemoPaper.NAME));
+        say("", "Anna and Ben work in one folder. What either of them saves reaches the other.");
+        own.append("A first line");
+        say(PUBLISHER, Advice.of("$ ").command("sync " + DemoPaper.NAME + " --with " + colleague));
+        own.sync(artifact, List.of(colleague));
+        say(colleague, Advice.of("$ ").command("sync " + DemoPaper.NAME + " " + artifact));
+        copy.sync(artifact, List.of());
+
+        saySaved(colleague, PUBLISHER, copy.saveFor(own, "A line by Ben"));
+        saySaved(PUBLISHER, colleague, own.saveFor(copy, "An answer by Anna"));
+    }
+
+    private void saySaved(String author, String receiver, double seconds) {
+        say(
+                author,
+                String.format(Locale.ROOT, "saves %s, and %s has it after %.1f s", DemoPaper.FILE, receiver, seconds));
     }
 
     private void subscribe(String name) throws IOException, InterruptedException, AgentException {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 @CommandLine.Command(
         name = "demo",
-        description = "Show file sharing, rollouts and a rollback on this machine",
+        description = "Show file sharing, a sync and rollouts on this machine",
         footer = {
             "",
             "It then stays up until Ctrl-C, with the tracker's page and a guest's page to open.",
