@@ -22,23 +22,9 @@ final class LinuxSyncer implements Syncer {
 
     private LinuxSyncer() {}
 
-    /** Linux has no cheaper sync for a part of a file system, so each entry is synced as it is added. */
     @Override
     public Batch newBatch() {
-        return new Batch() {
-            @Override
-            public void addFile(Path file) throws IOException {
-                syncFile(file);
-            }
-
-            @Override
-            public void addFolder(Path folder) {
-                syncFolder(folder);
-            }
-
-            @Override
-            public void finish() {}
-        };
+        return new ImmediateBatch(this);
     }
 
     @Override

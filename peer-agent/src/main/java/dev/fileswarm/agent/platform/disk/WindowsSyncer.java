@@ -42,19 +42,6 @@ final class WindowsSyncer extends PosixSyncer {
 
     @Override
     public Batch newBatch() {
-        return new Batch() {
-            @Override
-            public void addFile(Path file) throws IOException {
-                syncFile(file);
-            }
-
-            @Override
-            public void addFolder(Path folder) {
-                syncFolder(folder);
-            }
-
-            @Override
-            public void finish() {}
-        };
+        return new ImmediateBatch(this);
     }
 }
