@@ -200,8 +200,8 @@ class WindowsTest(unittest.TestCase):
         execute(["bash", "-ec", script, "README", *FILESWARM], folder=folder)
         self.assertEqual((folder / "LICENSE").read_bytes(), (folder / "swarm/downloads/LICENSE").read_bytes())
 
-    def test_the_demo_shares_a_file(self) -> None:
-        self.assertIn("every copy is byte-identical", execute([*FILESWARM, "demo", "--once"]))
+    def test_the_demo_shares_a_file_and_syncs_a_folder(self) -> None:
+        self.assertRegex(execute([*FILESWARM, "demo", "--once"]), "(?s)ben has it after.*every copy is byte-identical")
         self.assertEqual([], list(DRIVE.glob("users/*/**/fileswarm-demo-*")))
 
     def test_a_synced_folder_differs_by_the_edit_alone(self) -> None:
@@ -211,7 +211,10 @@ class WindowsTest(unittest.TestCase):
         (here / "con/latest").symlink_to("../draft.md")
         there = WORK / "My Documents" / "論文"
         self.anna.run("sync", here, "--with", "benno")
-        self.ben.run("sync", there, "ann/paper", "--wait")
+        joined = self.ben.run("sync", there, "ann/paper", "--wait")
+        self.assertRegex(joined, r'links are not created.*"con/latest"')
+        self.assertRegex(joined, r'placeholder.*"aux.txt"')
+        self.assertIn("pauses at the next reboot", joined)
         self.assertEqual("aux.txt", (there / "\uf061ux.txt").read_text())
         self.assertEqual(self.anna.run("id", here).split()[0], self.ben.run("id", there).split()[0])
         before = contents(here)
@@ -368,11 +371,13 @@ class WindowsTest(unittest.TestCase):
         dora.run("service", "status", status=1)
         in_console([*WINE, "cmd", "/c", script])
         dora.run("service", "status")
+        self.assertNotIn("reboot", dora.run("sync", write(WORK / "diary", {"a.txt": "a"})))
         dora.run("service", "uninstall")
         self.assertNotIn("fileswarm", execute(key))
 
     def test_other_features_are_refused_before_anything_changes(self) -> None:
         nobody = Machine(WORK / "nobody")
+        self.assertNotIn("fileswarm subscribe", nobody.run("--help"))
         self.assertIn("sync", nobody.run("subscribe", "ann/paper", "--into", WORK / "srv", status=1))
         joining = ("join", self.tracker, "subscribe", "ann/paper", "--into", "srv")
         self.assertIn("not available", nobody.run(*joining, status=1))

@@ -220,6 +220,7 @@ public final class TreeTarget implements JobTarget {
             throws AgentException, IOException, InterruptedException {
         history.recorder()
                 .received(request.tree(), update.isWhole(), indexes.fileOf(request.tree()), update::readModes);
+        update.reportUnstored(listener);
         if (request.destination().runsByItself() && !update.mayMixVersions()) return new JobResult(report, true);
         update.reportEdits(listener);
         if (update.mayMixVersions() || request.destination().deletesExtras()) {

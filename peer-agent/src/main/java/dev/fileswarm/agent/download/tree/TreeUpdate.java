@@ -23,11 +23,13 @@ import dev.fileswarm.agent.download.tree.TreePlan.Selection;
 import dev.fileswarm.agent.folder.served.HeldTrees;
 import dev.fileswarm.agent.folder.served.LeasedCopy;
 import dev.fileswarm.agent.history.restore.Restorer;
+import dev.fileswarm.agent.platform.Platform;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseMap;
 import dev.fileswarm.agent.swarm.tree.reuse.ReuseSearch;
@@ -280,6 +282,13 @@ final class TreeUpdate implements AutoCloseable {
     /** The same for the files that the user has added to a working copy. */
     void reportAdditions(AgentListener listener) throws AgentException, InterruptedException {
         if (plan != null) targetCopy.reportAdditions(filter(), listener);
+    }
+
+    /** Only a new target gets these notes, so that updates do not repeat them. */
+    void reportUnstored(AgentListener listener) {
+        if (plan != null) return;
+        for (String note : UnstoredEntries.describe(filter().entriesOf(index), Platform.current()))
+            listener.on(new AgentEvent.Note(note));
     }
 
     private KeptFiles kept() {

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.help;
 
 import dev.fileswarm.agent.cli.output.Screen;
+import dev.fileswarm.agent.platform.Ability;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.NullMarked;
@@ -69,7 +70,8 @@ public final class Overview {
         first.put("fileswarm join 'LINK'", "Join with the tracker's link");
         first.put("fileswarm sync DIR --with ben,carl", "Work in one folder together");
         first.put("fileswarm push DIR NAME [--watch]", "Publish a folder [at every change]");
-        first.put("fileswarm subscribe OWNER/NAME --into DIR", "Keep a copy of it up to date");
+        if (Ability.SUBSCRIPTIONS.isAvailable())
+            first.put("fileswarm subscribe OWNER/NAME --into DIR", "Keep a copy of it up to date");
         first.put("fileswarm offer FILE [--readers ben]", "Share a file [only with ben]");
         first.put("fileswarm search WORD", "Find files, also inside folders");
         first.put("fileswarm get NAME", "Download a file or folder once");
