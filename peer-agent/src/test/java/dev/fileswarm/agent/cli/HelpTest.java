@@ -136,10 +136,10 @@ class HelpTest {
             help download              | fileswarm help get
             send bob notes.txt         | share the file: fileswarm offer notes.txt --readers bob
             send notes.txt --to bob.2  | share the file: fileswarm offer notes.txt --readers bob.2
-            share . --with=bob,@lab    | share the folder: fileswarm push . --readers bob,@lab
+            share . --with=bob,@lab    | share the folder: fileswarm push . --readers bob,@lab; to keep it in sync: fileswarm sync . --readers bob,@lab
             scp notes.txt bob:/tmp     | share the file: fileswarm offer notes.txt --readers bob
             send notes.txt bob@a.org   | share the file: fileswarm offer notes.txt --readers NAME
-            send .                     | share the folder: fileswarm push . --readers NAME; for every machine: fileswarm push .
+            send .                     | share the folder: fileswarm push . --readers NAME; for every machine: fileswarm push .; to keep it in sync: fileswarm sync . --with NAME
             send                       | share a file: fileswarm offer FILE --readers NAME; send text: fileswarm message NAME TEXT
             clone anna/docs            | fileswarm get anna/docs
             clone anna/docs mine       | fileswarm get anna/docs -o mine

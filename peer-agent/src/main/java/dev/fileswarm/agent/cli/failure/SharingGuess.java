@@ -79,7 +79,10 @@ final class SharingGuess {
     }
 
     private Advice howToSend() {
-        if (!folders.isEmpty()) return withReaders("share the folder", "push " + folders.getFirst());
+        if (!folders.isEmpty())
+            return withReaders("share the folder", "push " + folders.getFirst())
+                    .and("; to keep it in sync: ")
+                    .command(syncLine(folders.getFirst()));
         if (!files.isEmpty())
             return withReaders(
                     files.size() == 1 ? "share the file" : "share the files", "offer " + String.join(" ", files));
@@ -93,15 +96,23 @@ final class SharingGuess {
         if (folders.isEmpty()) readers.clear(); // the words may be a mistyped folder
         String folder = folders.isEmpty() ? "DIR" : folders.getFirst();
         return Advice.of("keep it the same everywhere: ")
-                .command("sync " + folder + " --with " + (readers.isEmpty() ? "NAME" : String.join(",", readers)))
+                .command(syncLine(folder))
                 .and(withReaders("; or only publish each change", "push " + folder + " --watch"))
                 .and("; receive the changes: ")
                 .command("subscribe OWNER/NAME --into DIR");
     }
 
+    private String syncLine(String folder) {
+        // A group cannot be a writer.
+        return "sync " + folder + (recipients().contains("@") ? " --readers " : " --with ") + recipients();
+    }
+
+    private String recipients() {
+        return readers.isEmpty() ? "NAME" : String.join(",", readers);
+    }
+
     private Advice withReaders(String task, String command) {
-        Advice advice = Advice.of(task + ": ")
-                .command(command + " --readers " + (readers.isEmpty() ? "NAME" : String.join(",", readers)));
+        Advice advice = Advice.of(task + ": ").command(command + " --readers " + recipients());
         return mayHaveRecipient ? advice : advice.and("; for every machine: ").command(command);
     }
 }
