@@ -74,7 +74,6 @@ record HeldContent(
         WorkBudget.Job fileChecks = work.newJob();
         repeat(opened.add(Timers.start("recheck shared files")), () -> {
             fileChecks.runIfDue(WorkBudget.Kind.PATHS, ServedCopyChecks.INTERVAL, files::recheck);
-            files.closeIdle();
             retryDownloads.run();
         });
         ServedCopyChecks checks = new ServedCopyChecks(trees);

@@ -16,6 +16,7 @@ import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.swarm.library.FileCheck;
+import dev.fileswarm.agent.swarm.serve.OpenFiles;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.Digest;
@@ -40,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a {@link ServedCopy}, seen through its open metadata. Thread-safe. */
 public final class ServedFiles implements Closeable {
+    private static final int MAX_OPEN_FILES = 8;
+
     private final Path root;
     private final TreeMetadata metadata;
     private final Set<Path> standIns = new HashSet<>();
@@ -51,6 +54,11 @@ public final class ServedFiles implements Closeable {
 
     /** The files that can change under their identities, because a program had mapped them for writing. */
     private final BitSet mapped;
+
+    private final OpenFiles openFiles = new OpenFiles(MAX_OPEN_FILES, OpenFiles.IDLE_TIME);
+
+    /** The large file of the last read. The next read is usually in it too, and then needs no search in the index. */
+    private volatile TreeEntry.@Nullable File lastLarge;
 
     @GuardedBy("this")
     private @Nullable CachePlan cachePlan;
@@ -158,9 +166,17 @@ public final class ServedFiles implements Closeable {
      */
     List<TreeEntry.File> read(ByteBuffer into, long bodyOffset) throws IOException {
         List<TreeEntry.File> suspects = new ArrayList<>();
-        BodyRange.read(index, bodyOffset, into, (file, fileOffset, part) -> {
+        BodyRange.FilePart reader = (file, fileOffset, part) -> {
+            if (file.isLarge()) lastLarge = file;
             if (!readUnchanged(file, fileOffset, part)) suspects.add(file);
-        });
+        };
+        TreeEntry.File last = lastLarge;
+        if (last != null && last.bodyOffset() <= bodyOffset && bodyOffset + into.remaining() <= last.bodyEnd()) {
+            reader.accept(last, bodyOffset - last.bodyOffset(), into.slice());
+            into.position(into.limit());
+        } else {
+            BodyRange.read(index, bodyOffset, into, reader);
+        }
         return suspects;
     }
 
@@ -188,12 +204,36 @@ public final class ServedFiles implements Closeable {
     private boolean readUnchanged(TreeEntry.File file, long offset, ByteBuffer into) throws IOException {
         try {
             Path path = locate(file);
+            if (file.isLarge() && tryReadInRun(file, path, offset, into.slice())) return true;
             if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) return false; // opening a pipe would block
             SteadyFile.readOnce(path, into, offset);
             return check(file, path).verdict() == FileCheck.Verdict.UNCHANGED;
         } catch (EOFException | FileSystemException e) {
             return false;
         }
+    }
+
+    /**
+     * Reads through a descriptor that stays open, and returns whether the file was unchanged. The path is checked before the descriptor
+     * is opened and after every read, both times against one recorded identity, so the descriptor is of the file that was checked.
+     */
+    private boolean tryReadInRun(TreeEntry.File file, Path path, long offset, ByteBuffer into) throws IOException {
+        FileIdentity recorded = identities.get(file.number()).orElse(null);
+        if (recorded == null || !(openFiles.isOpen(path, recorded) || hasIdentity(file, path, recorded))) return false;
+        boolean isUnchanged = false;
+        try {
+            openFiles.read(path, recorded, into, offset);
+            isUnchanged = hasIdentity(file, path, recorded);
+            return isUnchanged;
+        } catch (EOFException e) {
+            return false;
+        } finally {
+            if (!isUnchanged) openFiles.drop(path);
+        }
+    }
+
+    private static boolean hasIdentity(TreeEntry.File file, Path path, FileIdentity recorded) throws IOException {
+        return FileCheck.of(path, file.sizeBytes(), recorded::matches).verdict() == FileCheck.Verdict.UNCHANGED;
     }
 
     /** Returns the positions in the buffer of the blocks that do not have the hashes of the tree. */
@@ -258,7 +298,8 @@ public final class ServedFiles implements Closeable {
     @Override
     public void close() throws IOException {
         try (identities;
-                blockHashes) {
+                blockHashes;
+                openFiles) {
             index.close();
         }
     }

@@ -54,7 +54,7 @@ public final class SharedFiles implements AutoCloseable {
     private final Catalogue catalogue;
     private final AwayFiles away;
     private final SharedFilesListener listener;
-    private final OpenFiles openFiles = new OpenFiles(MAX_OPEN_FILES);
+    private final OpenFiles openFiles = new OpenFiles(MAX_OPEN_FILES, OpenFiles.IDLE_TIME);
     private final Library library;
     private final Map<Path, SharedFile> byPath = new ConcurrentHashMap<>();
     /** Held while the catalogue and the library change together; taken before their own locks, and never while telling. */
@@ -312,16 +312,6 @@ public final class SharedFiles implements AutoCloseable {
             }
         }
         away.look(this::serveAgain, this::forget);
-        closeIdle();
-    }
-
-    /** Closes the files that uploads have left open. */
-    public void closeIdle() {
-        try {
-            openFiles.close(); // an open file keeps its disk from being unmounted
-        } catch (IOException e) {
-            log.debug("cannot close a shared file: {}", e.toString());
-        }
     }
 
     /** What is shared, by path. */

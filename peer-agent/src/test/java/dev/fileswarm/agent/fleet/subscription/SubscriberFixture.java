@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.agent.app.daemon.TestAgent;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.content.tree.TestTree;
+import dev.fileswarm.agent.platform.OwnDescriptors;
 import dev.fileswarm.agent.service.SubscriptionsService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
@@ -14,9 +15,7 @@ import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.agent.tracker.FakeAssignments;
 import dev.fileswarm.protocol.rollout.State;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -94,21 +93,8 @@ public abstract class SubscriberFixture {
     /** An agent shows its state first. It then deletes old versions and writes metadata, under the folder's lock. */
     private static void awaitUnlocked(Path subscribed) throws Exception {
         Path lock = subscribed.resolve(".fileswarm/lock").toRealPath();
-        TestAgent.until("the end of the pass", () -> !isOpen(lock));
-    }
-
-    /** Trying the lock instead could make the agent's next pass fail. */
-    private static boolean isOpen(Path file) throws IOException {
-        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
-            for (Path descriptor : descriptors) {
-                try {
-                    if (Files.readSymbolicLink(descriptor).equals(file)) return true;
-                } catch (NoSuchFileException e) {
-                    // It was closed meanwhile.
-                }
-            }
-        }
-        return false;
+        // Trying the lock instead could make the agent's next pass fail.
+        TestAgent.until("the end of the pass", () -> !OwnDescriptors.isOpen(lock));
     }
 
     /** Waits until the subscription is in a state for a version. */

@@ -5,6 +5,7 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.request;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static dev.fileswarm.agent.content.tree.TestTree.randomBytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.app.daemon.Agent;
@@ -14,6 +15,10 @@ import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
+import dev.fileswarm.agent.peer.transfer.ChunkWithdrawnException;
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.platform.OwnDescriptors;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushReport;
@@ -25,10 +30,14 @@ import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.PeerShare;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.protocol.content.ChunkLayout;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -43,6 +52,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pushed and downloaded trees as sources: across restarts, edits and withdrawal. */
 @Timeout(60)
@@ -84,6 +95,51 @@ class SharedTreesTest {
         assertThat(changed.bytesRead()).isEqualTo(1 << 20);
         assertThat(agents.home("anna").resolve("store/trees").toFile().list()).hasSize(1);
         await().until(() -> agents.chunksHeld("anna", again.version().body()) == 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"overwritten", "replaced", "truncated"})
+    void a_file_that_changes_during_a_run_of_reads_is_not_served(String change) throws Exception {
+        agents.limitPushCache(0);
+        SharedTree tree = pushAndReadFirstBlock();
+        Path file = source.resolve("a.bin");
+
+        switch (change) {
+            case "overwritten" -> Files.write(file, randomBytes(3, 2 << 20));
+            case "replaced" ->
+                Files.move(
+                        Files.write(folder.resolve("draft"), randomBytes(3, 2 << 20)),
+                        file,
+                        StandardCopyOption.ATOMIC_MOVE);
+            default -> Files.write(file, new byte[1]);
+        }
+
+        assertThatThrownBy(
+                        () -> tree.readBlocksAt(ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES), ChunkLayout.BLOCK_BYTES))
+                .isInstanceOf(ChunkWithdrawnException.class);
+    }
+
+    @Test
+    @Needs(Ability.PROCESS_DETAILS)
+    void a_file_is_open_between_the_reads_of_a_run_and_closed_at_rest() throws Exception {
+        SharedTree tree = pushAndReadFirstBlock();
+        Path file = source.resolve("a.bin").toRealPath();
+
+        await().until(() -> {
+            tree.readBlocksAt(ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES), 0);
+            return OwnDescriptors.isOpen(file);
+        });
+        await().until(() -> !OwnDescriptors.isOpen(file));
+    }
+
+    private SharedTree pushAndReadFirstBlock() throws Exception {
+        agents.push(source, "model");
+        SharedTree tree =
+                AgentInternals.of(agents.agent("anna")).sharedTrees().all().getFirst();
+        ByteBuffer block = ByteBuffer.allocate(ChunkLayout.BLOCK_BYTES);
+        tree.readBlocksAt(block, 0);
+        assertThat(block.array()).isEqualTo(Arrays.copyOf(randomBytes(1, 2 << 20), ChunkLayout.BLOCK_BYTES));
+        return tree;
     }
 
     @Test
