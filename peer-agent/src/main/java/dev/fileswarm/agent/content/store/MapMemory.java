@@ -24,6 +24,8 @@ sealed interface MapMemory extends AutoCloseable {
             try {
                 return new Mapped(arena, file.map(FileChannel.MapMode.READ_WRITE, 0, sizeBytes, arena));
             } catch (IOException | UnsupportedOperationException e) {
+                if (sizeBytes > WriteThrough.MAX_BYTES)
+                    throw new IOException("the resume data is too large to map, or to keep in memory", e);
                 return WriteThrough.read(arena, file, sizeBytes);
             }
         } catch (IOException | RuntimeException e) {
@@ -67,6 +69,9 @@ sealed interface MapMemory extends AutoCloseable {
     record WriteThrough(Arena arena, MemorySegment bytes, FileChannel file, StoreThread thread) implements MapMemory {
         /** The resume data of 8 TiB. A larger copy is made only if there is no other way. */
         static final int MAX_CHOSEN_BYTES = 64 << 20;
+
+        /** The size follows from a content id, which another machine chooses. A larger copy could exhaust the memory. */
+        static final int MAX_BYTES = 1 << 30;
 
         private static final int IO_BYTES = 1 << 20;
 
