@@ -35,7 +35,11 @@ public final class TrackerMain implements Runnable {
     }
 
     static CommandLine commandLine() {
+        // On Windows, picocli takes any output for a terminal if TERM is set, as it is in Git Bash.
+        CommandLine.Help.Ansi styles =
+                StandardStreams.current().isOutputTerminal() ? CommandLine.Help.Ansi.AUTO : CommandLine.Help.Ansi.OFF;
         return new CommandLine(new TrackerMain())
+                .setColorScheme(CommandLine.Help.defaultColorScheme(styles))
                 .setParameterExceptionHandler(TrackerMain::refuse)
                 .setExecutionExceptionHandler(TrackerMain::fail);
     }
