@@ -56,7 +56,7 @@ class DurableWritesArchitectureTest {
                 "write a record with DurableFiles or RecordFolder",
                 Map.ofEntries(
                         entry(
-                                "ArchivedVersion DemoFile DemoModel FileBytes OmittedFiles PatchWriter PipedFile",
+                                "ArchivedVersion DemoFile DemoModel DemoPaper FileBytes OmittedFiles PatchWriter PipedFile",
                                 "write content"),
                         entry(
                                 "BaseChange CutListWriter DraftCompletion FolderStamps IndexWriter LeftOut"

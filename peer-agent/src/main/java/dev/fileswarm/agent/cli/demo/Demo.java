@@ -12,6 +12,7 @@ import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.offer.FileRow;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
@@ -165,15 +166,15 @@ public final class Demo implements AutoCloseable {
     /** Fails unless each save arrives intact. */
     private void syncFolder() throws IOException, InterruptedException, AgentException, DemoFailure {
         String colleague = SUBSCRIBERS.getFirst();
-        String artifact = PUBLISHER + "/" + DemoPaper.NAME;
+        String reference = PUBLISHER + "/" + DemoPaper.NAME;
         DemoPaper own = new DemoPaper(agent(PUBLISHER), folder.resolve(DemoPaper.NAME));
         DemoPaper copy = new DemoPaper(agent(colleague), folder.resolve(colleague + "s-" + DemoPaper.NAME));
         say("", "Anna and Ben work in one folder. What either of them saves reaches the other.");
         own.append("A first line");
         say(PUBLISHER, Advice.of("$ ").command("sync " + DemoPaper.NAME + " --with " + colleague));
-        own.sync(artifact, List.of(colleague));
-        say(colleague, Advice.of("$ ").command("sync " + DemoPaper.NAME + " " + artifact));
-        copy.sync(artifact, List.of());
+        own.sync(PushTarget.parse(reference), List.of(colleague));
+        say(colleague, Advice.of("$ ").command("sync " + DemoPaper.NAME + " " + reference));
+        copy.sync(PushTarget.parse(reference), List.of());
 
         saySaved(colleague, PUBLISHER, copy.saveFor(own, "A line by Ben"));
         saySaved(PUBLISHER, colleague, own.saveFor(copy, "An answer by Anna"));

@@ -21,9 +21,8 @@ record DemoPaper(AgentService agent, Path folder) {
     private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-    void sync(String artifact, List<String> writers) throws IOException, InterruptedException, AgentException {
-        SyncRequest request = new SyncRequest(
-                folder.toString(), PushTarget.parse(artifact), writers, List.of(), /* keepsBoth= */ false);
+    void sync(PushTarget target, List<String> writers) throws IOException, InterruptedException, AgentException {
+        SyncRequest request = new SyncRequest(folder.toString(), target, writers, List.of(), /* keepsBoth= */ false);
         agent.trees().sync(request, _ -> {});
     }
 
