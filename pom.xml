@@ -93,7 +93,8 @@
         <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
         <!-- With "posix", the tests and the programs that they start behave on Linux as on macOS. Other systems ignore it. -->
         <fileswarm.platform>linux</fileswarm.platform>
-        <test.jvm.options>-Dfileswarm.platform=${fileswarm.platform} --enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED --add-opens=java.base/sun.nio.fs=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto "-Djava.io.tmpdir=${test.tmpdir}"</test.jvm.options>
+        <test.system.options/>
+        <test.jvm.options>${test.system.options} -Dfileswarm.platform=${fileswarm.platform} --enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED --add-opens=java.base/sun.nio.fs=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto "-Djava.io.tmpdir=${test.tmpdir}"</test.jvm.options>
         <!-- Prints only failures and totals; false adds stack traces and a line for each class. Logs are in target/*-reports. -->
         <test.quiet>true</test.quiet>
         <test.compiler.options/>
@@ -479,6 +480,18 @@
             </activation>
             <properties>
                 <test.locale>en_US.UTF-8</test.locale>
+            </properties>
+        </profile>
+        <!-- As in the launcher, lines end as on every other system. -->
+        <profile>
+            <id>windows</id>
+            <activation>
+                <os>
+                    <family>windows</family>
+                </os>
+            </activation>
+            <properties>
+                <test.system.options>"@${maven.multiModuleProjectDirectory}/packaging/lib/jvm/windows.args"</test.system.options>
             </properties>
         </profile>
         <!-- In this project only: checks the list of files that are exempt from lint. -->

@@ -62,8 +62,8 @@ class JvmOptionsTest {
         String path = pattern.replace('.', '/');
         List<Path> found = new ArrayList<>();
         for (Path root : CLASS_FOLDERS) {
-            for (Path file : filesIn(root.resolve(path).getParent())) {
-                if (matches(path + ".class", root.relativize(file).toString())) found.add(file);
+            for (Path file : filesIn(root.resolve(path.substring(0, path.lastIndexOf('/'))))) {
+                if (matches(path + ".class", root.relativize(file).toString().replace('\\', '/'))) found.add(file);
             }
         }
         return found;

@@ -41,7 +41,7 @@ class HelpTest {
                         "fileswarm sync",
                         "fileswarm push",
                         "--watch",
-                        "fileswarm subscribe",
+                        Ability.SUBSCRIPTIONS.isAvailable() ? "fileswarm subscribe" : "\n",
                         "fileswarm offer",
                         "--readers",
                         "fileswarm search",

@@ -48,6 +48,7 @@ class PlatformContractTest {
     }
 
     @Test
+    @Needs(Needs.Ability.POSIX_PROGRAMS)
     void the_property_chooses_the_platform_and_files_are_no_terminal_or_journal(@TempDir Path folder) throws Exception {
         assertThat(probe(folder, "")).containsExactly(platform.name());
         assertThat(Platform.choose("Mac OS X", platform.name())).isEqualTo(Platform.POSIX);
@@ -60,12 +61,14 @@ class PlatformContractTest {
     }
 
     @Test
+    @Needs(Needs.Ability.POSIX_PROGRAMS)
     void output_that_is_redirected_at_a_terminal_is_no_terminal(@TempDir Path folder) throws Exception {
         assertThat(probe(folder, "stdin = stderr = pty.openpty()[1]")).doesNotContain("terminal");
     }
 
     @ParameterizedTest
     @CsvSource({"stdout, stderr", "stderr, stdout"})
+    @Needs(Needs.Ability.POSIX_PROGRAMS)
     void the_journal_is_never_missed_and_only_linux_rules_out_another_stream(
             String journal, String other, @TempDir Path folder) throws Exception {
         List<String> answers = probe(folder, "journal(" + journal + ")");
@@ -107,6 +110,7 @@ class PlatformContractTest {
 
     @ParameterizedTest
     @CsvSource({"700, true", "644, false", "655, false"})
+    @Needs(Needs.Ability.POSIX_FILES)
     void only_the_owners_bit_marks_a_program(String mode, boolean isExecutable, @TempDir Path folder)
             throws IOException {
         assertThat(access.isExecutable(withMode(Files.createFile(folder.resolve("file")), mode)))

@@ -3,6 +3,8 @@ package dev.fileswarm.agent.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +26,7 @@ class DroppingOutputTest {
     private final AtomicLong dropped = new AtomicLong();
 
     @Test
+    @Needs(Ability.POSIX_PROGRAMS) // on Windows, Java's pipe is a socket, which buffers all of these lines
     void a_stalled_reader_later_gets_whole_lines_the_newest_among_them_and_the_rest_is_counted() throws IOException {
         Pipe pipe = Pipe.open();
         try (OutputStream sink = Channels.newOutputStream(pipe.sink());

@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.content.hash;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.protocol.content.Digest;
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BatchHasherTest {
     @BeforeAll
     static void load_vectors() throws ReflectiveOperationException {
+        assumeTrue(ModuleFinder.ofSystem().find("jdk.incubator.vector").isPresent(), "this Java has no vector module");
         LaneTrial.loadVectors();
     }
 

@@ -1,9 +1,11 @@
 package dev.fileswarm.agent.content.hash;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.Digest;
+import java.lang.module.ModuleFinder;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LaneSha256Test {
     @BeforeAll
     static void load_vectors() throws ReflectiveOperationException {
+        assumeTrue(ModuleFinder.ofSystem().find("jdk.incubator.vector").isPresent(), "this Java has no vector module");
         LaneTrial.loadVectors();
     }
 

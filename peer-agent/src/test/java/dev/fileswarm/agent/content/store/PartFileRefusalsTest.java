@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.fileswarm.agent.content.hash.TestContent;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.platform.Wine;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -102,6 +103,7 @@ class PartFileRefusalsTest {
     }
 
     @Test
+    @Needs(Ability.SYMBOLIC_LINKS)
     void force_replaces_a_link_and_not_what_it_points_to() throws Exception {
         Path victim = Files.writeString(folder.resolve("victim"), "precious");
         Files.createSymbolicLink(folder.resolve(NAME), victim);
@@ -129,6 +131,7 @@ class PartFileRefusalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void an_unfinished_file_that_somebody_deleted_is_told_as_that_and_leaves_no_map(boolean force) throws Exception {
         try (PartFile part = complete(folder, NAME)) {
             assertThat(part.isGone()).isFalse();
@@ -145,6 +148,7 @@ class PartFileRefusalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Needs(Ability.REPLACING_OPEN_FILES)
     void a_file_that_somebody_else_began_in_the_place_of_a_deleted_one_is_left_to_them(boolean force) throws Exception {
         PartFile deleted = complete(folder, NAME);
         Files.delete(deleted.partPath());
@@ -207,6 +211,7 @@ class PartFileRefusalsTest {
 
     @Test
     void too_little_room_is_told_before_anything_is_fetched() throws Exception {
+        Wine.skip("counts the holes of a sparse file as allocated");
         ContentId huge = new ContentId(content.id().root(), ChunkLayout.standard(1L << 43));
         try (PartFile part = PartFile.open(folder, NAME, huge)) {
             assertThatThrownBy(() -> part.requireRoom(ChunkSet.all(8_192)))

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.OnEveryPlatform;
 import dev.fileswarm.agent.platform.Platform;
+import dev.fileswarm.agent.platform.Wine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ class FolderEventsContractTest {
 
     @Test
     void an_edit_is_reported_unless_the_file_is_left_out() throws IOException {
+        Wine.skip("reports no changes in the subfolders that a watched folder already has");
         Files.writeString(in.resolve("sub/.hidden"), "text");
         Files.writeString(in.resolve("sub/old"), "edited");
 
@@ -67,6 +69,7 @@ class FolderEventsContractTest {
 
     @Test
     void the_deletion_of_a_file_that_is_older_than_the_watch_is_reported() throws IOException {
+        Wine.skip("reports no changes in the subfolders that a watched folder already has");
         Files.delete(in.resolve("sub/old"));
 
         awaitEvent("sub/old");

@@ -50,18 +50,17 @@ class CommandLineTest {
                 "tracker --limits offers-per-peer=x             | invalid limit \"offers-per-peer=x\"",
                 "tracker --limits offers-per-peer               | use NAME=N",
                 "tracker --mongodb http://localhost             | invalid MongoDB URI in --mongodb",
-                "tracker --mongodb-file /nowhere/uri            | cannot read --mongodb-file /nowhere/uri: no such file",
+                "tracker --mongodb-file missing-uri             | cannot read --mongodb-file missing-uri: no such file",
                 "tracker --mongodb mongodb://a --mongodb-file f | cannot be used together",
-                "tracker --certificate /nowhere/c --private-key /nowhere/k | cannot read --certificate /nowhere/c",
+                "tracker --certificate missing-c --private-key missing-k | cannot read --certificate missing-c",
                 "tracker --backup a --restore b                 | cannot be used together",
-                "tracker --restore /nowhere/b                   | cannot read --restore /nowhere/b",
+                "tracker --restore missing-b                    | cannot read --restore missing-b",
                 "tracker --data /nowhere --backup -             | --backup does not take \"-\"",
                 "tracker --restore -                            | --restore does not take \"-\"",
                 "tracker --invitation-file -                    | --invitation-file does not take \"-\"",
                 "tracker --data /nowhere --backup=              | --backup is empty",
                 "tracker --data=~/tracker --backup /nowhere/b   | was not expanded",
                 "store --data= --port 99                        | --data is empty",
-                "tracker --restore /dev/null                    | not a regular file",
                 "tracker --recover latest                       | need --backup-dir",
                 "tracker --backup-dir /nowhere                  | not a writable folder",
                 "tracker --backup-dir . --backup-every 5        | invalid time",
@@ -81,6 +80,13 @@ class CommandLineTest {
         Refusal refusal = run(line.split(" "));
         assertThat(refusal.status()).isEqualTo(2);
         assertThat(refusal.text()).startsWith("fileswarm: ").contains(expected).hasLineCount(1);
+    }
+
+    @Test
+    @Needs(Needs.Ability.POSIX_FILES)
+    void a_device_is_no_backup() {
+        a_command_line_that_cannot_be_is_refused_in_one_line_with_status_2(
+                "tracker --restore /dev/null", "not a regular file");
     }
 
     @Test
@@ -141,6 +147,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Needs(Needs.Ability.POSIX_FILES)
     void a_folder_that_a_group_shares_is_refused_and_left_to_the_group() throws IOException {
         Path shared = Files.setAttribute(Files.createDirectory(folder.resolve("shared")), "unix:mode", 02770);
         Refusal refusal = run("tracker", "--port", "0", "--management-port", "0", "--data", shared.toString());
@@ -179,7 +186,8 @@ class CommandLineTest {
         }
         assertThat(refusal.status()).isEqualTo(1);
         assertThat(refusal.text())
-                .contains("is unreachable (Connection refused)", "--mongodb")
+                .containsPattern("is unreachable \\(Connection refused(: getsockopt)?\\)") // the latter on Windows
+                .contains("--mongodb")
                 .hasLineCount(1);
     }
 

@@ -7,6 +7,8 @@ import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.startup.data.SelfSignedCertificate;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -95,7 +97,7 @@ class MongoUriTest {
         Path pem = Files.writeString(
                 folder.resolve("our ca.pem"), SelfSignedCertificate.make().certificatePem());
 
-        MongoUri uri = withQuery(query.replace("PEM", pem.toUri().getRawPath()));
+        MongoUri uri = withQuery(query.replace("PEM", inQuery(pem)));
 
         assertThat(uri.text()).isEqualTo("mongodb://db/?" + rest);
         assertThat(uri.tls().isPresent()).isEqualTo(hasTls);
@@ -114,6 +116,10 @@ class MongoUriTest {
                 .hasMessageContaining(message);
     }
 
+    private static String inQuery(Path file) {
+        return URLEncoder.encode(file.toString(), StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
     private static MongoUri withQuery(String query) {
         return MongoUri.resolve("mongodb://db/?" + query, null, Map.of("SSL_CERT_FILE", "missing"))
                 .orElseThrow();
@@ -126,7 +132,13 @@ class MongoUriTest {
 
         Process process = tracker.start();
         try {
-            assertThat(process.inputReader().readLine()).contains("invalid MongoDB URI in FILESWARM_MONGODB_URI");
+            // The JVM may warn of something first.
+            assertThat(process.inputReader()
+                            .lines()
+                            .filter(line -> line.startsWith("fileswarm: "))
+                            .findFirst()
+                            .orElse(""))
+                    .contains("invalid MongoDB URI in FILESWARM_MONGODB_URI");
             assertThat(process.waitFor()).isEqualTo(StartFailure.WRONG_COMMAND_LINE);
         } finally {
             process.destroyForcibly();
@@ -144,6 +156,6 @@ class MongoUriTest {
                 made.privateKeyPem() + "-----BEGIN TRUSTED CERTIFICATE-----\n" + withAlias
                         + "\n-----END TRUSTED CERTIFICATE-----\n");
 
-        assertThat(withQuery("tlsCAFile=" + pem.toUri().getRawPath()).tls()).isPresent();
+        assertThat(withQuery("tlsCAFile=" + inQuery(pem)).tls()).isPresent();
     }
 }
