@@ -11,6 +11,7 @@ import os
 import pty
 import re
 import select
+import shlex
 import shutil
 import subprocess
 import sys
@@ -339,6 +340,14 @@ class WindowsTest(unittest.TestCase):
         self.ben.run("get", "log-12:30.txt", "--into", WORK / "single")
         self.assertEqual(["log-12\uf03a30.txt"], os.listdir(WORK / "single"))
         self.ben.run("get", "log-12:30.txt", "-o", r"single\aux.txt", status=2)
+
+    def test_the_hint_for_a_former_file_names_it_as_windows_allows(self) -> None:
+        for text in ("first", "second"):
+            self.anna.run("push", write(self.linux / "logs", {"log 12:30.txt": text}))
+            update = self.ben.run("get", "ann/logs", "-o", WORK / "logs")
+        (hint,) = re.findall(r"get --history .*", update)
+        self.ben.run(*shlex.split(hint.partition(" --home")[0]))
+        self.assertEqual("first", (WORK / "old-log-12-30.txt").read_text())
 
     def test_the_agent_outlives_its_console_and_prompts_work(self) -> None:
         carla = Machine(WORK / "carla")

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.history.Superseded;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,9 @@ final class SupersededNotes {
     }
 
     private static String saveAs(String prefix, String path) {
-        return " -o " + ShellWord.printable(prefix + TreePaths.name(path));
+        String name = prefix + TreePaths.name(path);
+        // -o refuses a name that this system cannot store as it is.
+        if (PathNames.current().problemWith(name).isPresent()) name = name.replaceAll("[^\\p{L}\\p{N}.]|\\.$", "-");
+        return " -o " + ShellWord.printable(name);
     }
 }
