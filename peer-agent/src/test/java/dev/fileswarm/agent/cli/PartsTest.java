@@ -163,9 +163,11 @@ class PartsTest {
     }
 
     @Test
-    void shares_gives_a_part_the_size_of_its_files() {
-        get(ben, "anna/d", "--include", "m1.bin");
+    void shares_and_downloads_give_a_part_the_size_of_its_files() {
+        succeed(ben, "get", "anna/d", "--include", "m1.bin", "--background");
+        await().until(() -> download().path("state").asString("").equals("finished"));
 
+        assertThat(download().required("totalBytes").asLong()).isEqualTo(FIRST.length);
         assertThat(ben.run("shares", "--json").out()).contains("\"size\":" + FIRST.length + ",");
     }
 
