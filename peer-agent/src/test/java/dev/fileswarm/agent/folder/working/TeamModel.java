@@ -73,7 +73,13 @@ final class TeamModel {
         List<String> conflicts = droppedBy(folder, disk).stream()
                 .filter(path -> asked.contains(path) && disk.containsKey(path) && differ(disk, folder.base, path))
                 .toList();
-        assertThat(namedIn(error)).as(error).isNotEmpty().containsAll(conflicts);
+        // Where the latest version has only undone a change, an edit may stay without a conflict.
+        assertThat(namedIn(error))
+                .as(error)
+                .isNotEmpty()
+                .containsAll(conflicts.stream()
+                        .filter(path -> !folder.undone.contains(path))
+                        .toList());
         if (!folder.wasOverridden) assertThat(namedIn(error)).as(error).isEqualTo(conflicts);
     }
 
