@@ -197,6 +197,19 @@ public record HistoryRecorder(
         }
     }
 
+    /** A version that history has got meanwhile stays its last one. */
+    @Override
+    public void recovered(ArtifactVersion version, Path index) {
+        if (!store.isOn()) return;
+        try {
+            if (store.records(version.artifact()).steps().stream()
+                    .allMatch(step -> step.version().number() < version.number()))
+                record(version.artifact(), KnownVersion.of(version), /* isWhole= */ true, index);
+        } catch (IOException e) {
+            log.info("history cannot record {}: {}", version.reference(), e.toString());
+        }
+    }
+
     /** Reads the modes at the target of a finished download. */
     public interface ModeReader {
         /** Takes the modes of the files that the user has deleted there from an earlier record. */

@@ -19,6 +19,9 @@ public interface PushHistory {
     void keepSuperseded(LocalFolder folder, Checkout former, Stream<EntryPair> changes)
             throws IOException, InterruptedException;
 
+    /** Records a version whose push was confirmed only after a crash or a lost answer. */
+    void recovered(ArtifactVersion version, Path index);
+
     /** Warns the listener if it fails. */
     void pushed(ArtifactVersion version, Path index, Modes modes, AgentListener listener);
 }

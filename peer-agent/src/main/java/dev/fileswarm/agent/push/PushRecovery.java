@@ -26,8 +26,10 @@ public final class PushRecovery {
 
     private final SharedTrees trees;
     private final ArtifactClient tracker;
+    private final PushHistory history;
 
-    public PushRecovery(SharedTrees trees, ArtifactClient tracker) {
+    public PushRecovery(SharedTrees trees, ArtifactClient tracker, PushHistory history) {
+        this.history = history;
         this.trees = trees;
         this.tracker = tracker;
     }
@@ -57,6 +59,8 @@ public final class PushRecovery {
                 new SnapshotFlush(entry.folder()).recoverFrom(Path.of(copy.path()));
             }
             trees.confirm(entry);
+            if (trees.servedFrom(entry.folder()).isPresent())
+                history.recovered(stored.get(), entry.folder().metadata().index());
             new CacheFiller(trees).fillRecovered(entry.folder());
         } else if (stored.isPresent() || now.isAfter(entry.since().plus(KEEP_MISSING))) {
             log.info("the interrupted push of {} has published nothing", copy.path());

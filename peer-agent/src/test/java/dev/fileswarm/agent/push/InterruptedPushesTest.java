@@ -46,6 +46,18 @@ class InterruptedPushesTest extends SubscriberFixture {
     }
 
     @Test
+    void history_has_a_recovered_version() throws Exception {
+        pushWithoutAnswer(/* snapshot= */ false, /* isStored= */ true);
+
+        recoverAfter(Duration.ZERO);
+
+        ArtifactVersion version =
+                agents.agent("anna").trees().resolve(Reference.parse(APP)).version();
+        agents.agent("anna").history().restore(TreeAgents.request(version, into), TreeAgents.NOBODY);
+        assertThat(into.resolve("lib/code")).hasContent("code");
+    }
+
+    @Test
     void a_piped_file_is_recovered_after_the_command_has_deleted_it() throws Exception {
         Path file = source.resolve("lib/code");
         loseAnswers(/* isStored= */ true);

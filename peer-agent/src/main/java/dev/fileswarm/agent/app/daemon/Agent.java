@@ -39,7 +39,6 @@ import dev.fileswarm.agent.people.ChatPins;
 import dev.fileswarm.agent.people.People;
 import dev.fileswarm.agent.people.TrackerLookups;
 import dev.fileswarm.agent.push.ListingSender;
-import dev.fileswarm.agent.push.PushRecovery;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
@@ -458,7 +457,7 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     synchronized void recoverPushes(Instant now) {
-        if (standing.isOnline()) new PushRecovery(held.trees(), tracker.artifacts()).run(now);
+        if (standing.isOnline()) services.recovery().run(now);
     }
 
     /** See {@link ListingSender#finish}. */

@@ -68,6 +68,7 @@ record DownloadServices(
         StreamDownloads streams,
         Trees trees,
         History history,
+        PushRecovery recovery,
         Subscriptions subscriptions,
         Gateways gateways) {
 
@@ -128,7 +129,7 @@ record DownloadServices(
                 recorder);
         TreeRemover remover = new TreeRemover(storage.trees(), artifacts.removals(), network.pool()::uploads);
         PushRecovery recovery =
-                new PushRecovery(storage.trees(), network.tracker().artifacts());
+                new PushRecovery(storage.trees(), network.tracker().artifacts(), recorder);
         LostVersions lostVersions = opened.add(new LostVersions(network.tracker(), artifacts.lookup()));
         GuestLinkSubjects linkSubjects = new GuestLinkSubjects(links, artifacts.lookup(), network.tracker());
         History history = new History(restorer, linkSubjects);
@@ -217,6 +218,6 @@ record DownloadServices(
                 linkSubjects,
                 new UploadFolders(settings, storage.shares(), watches, subscriptions, log));
         return new DownloadServices(
-                jobs, streams, trees, history, subscriptions, opened.add(new Gateways(settings, parts)));
+                jobs, streams, trees, history, recovery, subscriptions, opened.add(new Gateways(settings, parts)));
     }
 }
