@@ -34,8 +34,6 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The offered and downloaded files, which the catalogue stores and the {@link Library} serves. Thread-safe.
@@ -45,7 +43,6 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class SharedFiles implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(SharedFiles.class);
     private static final int MAX_OPEN_FILES = 128;
 
     /** A file uses every core; more at once only make the disk seek. The second lets a small file past a large one. */
