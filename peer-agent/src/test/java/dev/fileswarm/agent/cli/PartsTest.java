@@ -163,12 +163,13 @@ class PartsTest {
     }
 
     @Test
-    void shares_and_downloads_give_a_part_the_size_of_its_files() {
+    void a_terminal_gives_a_part_the_size_of_its_files() {
         succeed(ben, "get", "anna/d", "--include", "m1.bin", "--background");
         await().until(() -> download().path("state").asString("").equals("finished"));
+        ben.onTerminal();
 
-        assertThat(download().required("totalBytes").asLong()).isEqualTo(FIRST.length);
-        assertThat(ben.run("shares", "--json").out()).contains("\"size\":" + FIRST.length + ",");
+        assertThat(ben.run("downloads").out()).contains("5.0 MiB");
+        assertThat(ben.run("shares").out()).contains("5.0 MiB");
     }
 
     @Test

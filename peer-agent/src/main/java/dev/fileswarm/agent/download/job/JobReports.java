@@ -3,7 +3,6 @@ package dev.fileswarm.agent.download.job;
 import dev.fileswarm.agent.download.partial.FormerFiles;
 import dev.fileswarm.agent.download.transfer.FetchReporter;
 import dev.fileswarm.agent.service.download.DownloadStatus;
-import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.swarm.diagnosis.Diagnosis;
@@ -70,7 +69,7 @@ final class JobReports {
 
     /** The status of a job whose target no engine is filling. */
     static DownloadStatus idleStatus(Job.Snapshot job, LongSupplier bytesOnDisk, @Nullable String waitingFor) {
-        long totalBytes = totalBytesOf(job);
+        long totalBytes = job.request().contentId().sizeBytes();
         return new DownloadStatus(
                 job.request().fileName(),
                 job.request().folder(),
@@ -85,16 +84,6 @@ final class JobReports {
                 job.problem(),
                 job.report(),
                 job.request().subscribedVersion().orElse(null));
-    }
-
-    /** The size of a part follows from the index, so it is known here only from a finished job's report. */
-    private static long totalBytesOf(Job.Snapshot job) {
-        FetchReport report = job.report();
-        boolean isPart = job.request() instanceof FetchRequest.Tree request
-                && request.tree().isPart();
-        return job.state() == JobState.FINISHED && isPart && report != null && report.tree() != null
-                ? report.tree().size()
-                : job.request().contentId().sizeBytes();
     }
 
     static DownloadStatus statusOfDeleted(FormerFiles.Kept kept) {

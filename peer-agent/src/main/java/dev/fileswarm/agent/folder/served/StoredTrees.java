@@ -27,12 +27,14 @@ public final class StoredTrees {
     }
 
     /** A copy with its size, which for a part of a version is that of its selected files. */
-    public record Sized(ServedCopy copy, long sizeBytes) {}
+    public record Sized(ServedCopy copy, long sizeBytes, boolean hasRootPath) {}
 
     /** Like {@link #list}, with sizes. */
     public static List<Sized> listSized(Path storeFolder) throws IOException {
         return recorded(storeFolder).stream()
-                .flatMap(folder -> load(folder).map(copy -> new Sized(copy, sizeOf(copy, folder))))
+                .flatMap(folder -> load(folder)
+                        .map(copy -> new Sized(
+                                copy, sizeOf(copy, folder), folder.metadata().hasRootPath())))
                 .toList();
     }
 

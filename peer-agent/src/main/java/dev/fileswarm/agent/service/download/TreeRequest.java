@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.service.download;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.content.tree.staging.HardLinkPolicy;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
@@ -187,12 +186,6 @@ public record TreeRequest(
                 newBase,
                 newChoice,
                 path);
-    }
-
-    /** Whether a path or patterns limit the download. */
-    @JsonIgnore
-    public boolean isPart() {
-        return !path.isEmpty() || !include.isEmpty() || !exclude.isEmpty();
     }
 
     /** Such as {@code anna/model:v7}. */

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.download.job.StoredDownloads;
 import dev.fileswarm.agent.service.download.DownloadStatus;
+import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.event.PeerShare;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,13 +31,21 @@ public final class DownloadTable {
                     needsPath ? Path.of(download.folder(), download.name()).toString() : name,
                     download.state(),
                     percent(download),
-                    Sizes.of(download.totalBytes()),
+                    Sizes.of(output.isForPerson() ? selectedBytes(download) : download.totalBytes()),
                     download.bytesPerSecond() == 0 ? "-" : Count.rate(download.bytesPerSecond()),
                     download.secondsLeft() == null ? "-" : Sizes.time(download.secondsLeft()),
                     output.wording(remark(download), pipedRemark(download)));
         }
         table.print(whenEmpty);
         downloads.forEach(download -> name(download).noteIfPiped(output));
+    }
+
+    /** The total of a finished part is that of its whole version, which scripts may rely on. */
+    private static long selectedBytes(DownloadStatus download) {
+        FetchReport report = download.report();
+        return report == null || report.tree() == null
+                ? download.totalBytes()
+                : report.tree().size();
     }
 
     private static DownloadName name(DownloadStatus download) {

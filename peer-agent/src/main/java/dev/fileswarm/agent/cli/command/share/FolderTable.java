@@ -98,7 +98,7 @@ final class FolderTable {
 
     void print(Output output, List<ServedItem> items, List<Share> impaired) {
         Map<Copy, Long> sizes = new HashMap<>();
-        items.forEach(item -> sizes.merge(new Copy(item.name(), item.path()), item.sizeBytes(), Math::max));
+        items.forEach(item -> sizes.merge(new Copy(item.name(), item.path()), item.selectedBytes(), Math::max));
         Table table = new Table(output, "share", "NAME", "KIND", "SIZE", "READERS", "EDITED", "NEWER", "PATH")
                 .optional("SIZE", "KIND");
         List<String> changed = new ArrayList<>();

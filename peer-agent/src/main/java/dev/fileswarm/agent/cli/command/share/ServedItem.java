@@ -18,9 +18,14 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/** A file or a folder that the agent of a home serves to other peers. */
+/**
+ * A file or a folder that the agent of a home serves to other peers.
+ *
+ * @param sizeBytes as programs get it: a part that only patterns have selected counts with its whole version
+ * @param selectedBytes the size of what this machine has, for a person
+ */
 @NullMarked
-record ServedItem(Kind kind, String name, String content, long sizeBytes, String path) {
+record ServedItem(Kind kind, String name, String content, long sizeBytes, long selectedBytes, String path) {
     /** Why it is served. */
     enum Kind {
         OFFERED,
@@ -50,7 +55,7 @@ record ServedItem(Kind kind, String name, String content, long sizeBytes, String
             items.add(of(Kind.DOWNLOADED, file));
         }
         for (StoredTrees.Sized sized : StoredTrees.listSized(invocation.home().file(HomeFile.STORE))) {
-            if (sized.copy().missingSinceMillis() == 0) items.add(of(sized.copy(), sized.sizeBytes()));
+            if (sized.copy().missingSinceMillis() == 0) items.add(of(sized));
         }
         items.sort(Comparator.comparing(ServedItem::kind)
                 .thenComparing(ServedItem::name)
@@ -68,21 +73,29 @@ record ServedItem(Kind kind, String name, String content, long sizeBytes, String
                         download.name(),
                         download.content(),
                         download.bytes(),
+                        download.bytes(),
                         Path.of(download.folder(), download.name()).toString()))
                 .toList();
     }
 
     private static ServedItem of(Kind kind, Share file) {
-        return new ServedItem(kind, file.name(), file.content(), file.size(), file.path());
+        return new ServedItem(kind, file.name(), file.content(), file.size(), file.size(), file.path());
     }
 
-    private static ServedItem of(ServedCopy copy, long sizeBytes) {
+    private static ServedItem of(StoredTrees.Sized sized) {
+        ServedCopy copy = sized.copy();
+        long sizeBytes = sized.hasRootPath() ? sized.sizeBytes() : copy.body().sizeBytes();
         Kind kind = switch (copy.origin()) {
             case PUSHED -> Kind.PUSHED;
             case SNAPSHOT -> Kind.SNAPSHOT;
             case DOWNLOADED -> Kind.DOWNLOADED;
         };
         return new ServedItem(
-                kind, copy.artifact() + ":v" + copy.version(), copy.body().toString(), sizeBytes, copy.path());
+                kind,
+                copy.artifact() + ":v" + copy.version(),
+                copy.body().toString(),
+                sizeBytes,
+                sized.sizeBytes(),
+                copy.path());
     }
 }
