@@ -14,7 +14,6 @@ import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.displaced.Journal;
 import dev.fileswarm.agent.content.tree.displaced.Journals;
 import dev.fileswarm.agent.content.tree.staging.UpdatePlan;
-import dev.fileswarm.agent.folder.served.LocalFolder;
 import dev.fileswarm.agent.folder.served.PublishedBytes;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.working.Checkout;
@@ -93,20 +92,20 @@ public record HistoryRecorder(
             boolean isKept) {}
 
     @Override
-    public void keepSuperseded(LocalFolder folder, Checkout former, Stream<EntryPair> changes)
+    public void keepSuperseded(ArtifactId artifact, Checkout former, Stream<EntryPair> changes)
             throws IOException, InterruptedException {
         if (!store.isOn()) return;
-        Intake intake = new Intake(store, folder.artifact());
-        PublishedBytes published = copiesOf(folder.artifact());
+        Intake intake = new Intake(store, artifact);
+        PublishedBytes published = copiesOf(artifact);
         changes.forEach(pair -> {
             if (pair.former() instanceof TreeEntry.File file)
                 intake.add(file, KeptFile.Reason.of(pair), null, target -> published.preserve(file, target));
         });
-        long version = recordBase(folder.artifact(), former);
+        long version = recordBase(artifact, former);
         intake.commit(
                 version,
                 former.hasPrivateFiles(),
-                store.records(folder.artifact()).modes().get(version));
+                store.records(artifact).modes().get(version));
     }
 
     /** Call this before the first file of the target is replaced. */

@@ -2,10 +2,10 @@ package dev.fileswarm.agent.push;
 
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.Modes;
-import dev.fileswarm.agent.folder.served.LocalFolder;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ public interface PushHistory {
     void recover(Path path, AgentListener listener) throws IOException, InterruptedException;
 
     /** Called before the version is published, while the folder's cache still has the former files. */
-    void keepSuperseded(LocalFolder folder, Checkout former, Stream<EntryPair> changes)
+    void keepSuperseded(ArtifactId artifact, Checkout former, Stream<EntryPair> changes)
             throws IOException, InterruptedException;
 
     /** Records a version whose push was confirmed only after a crash or a lost answer. */

@@ -114,7 +114,8 @@ public final class TreePublisher {
                     push.checkQuotas(scan, quotas, lookups, folder.countHoldings());
                     Checkout former = review.folder().checkout();
                     if (former != null)
-                        history.keepSuperseded(folder, former, review.folder().changes());
+                        history.keepSuperseded(
+                                folder.artifact(), former, review.folder().changes());
                     PublishedVersion published;
                     // This machine may subscribe to the tag, and hear of the version before the tracker has answered.
                     try (Library.Registration _ = trees.expect(scan.body())) {

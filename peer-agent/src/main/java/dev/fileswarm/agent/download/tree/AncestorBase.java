@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.download.tree;
 
+import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.PathFilter;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.staging.BaseFiles;
 import dev.fileswarm.agent.content.tree.staging.BaseMerge;
@@ -13,6 +15,7 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,15 @@ record AncestorBase(BaseFiles files, HistoryStore.Scratch scratch) implements Cl
         } finally {
             if (opened == null) scratch.close();
         }
+    }
+
+    /** The pushed changes that the next version lacks. The update takes them for edits, so it would not give them to history. */
+    Stream<EntryPair> droppedChanges(Checkout folder, TreeIndex next) {
+        return folder.base()
+                .changesIn(next)
+                .filter(pair -> !new EntryPair(
+                                files.index().find(pair.any().path()).orElse(null), pair.former())
+                        .isUnchanged());
     }
 
     @Override

@@ -195,6 +195,8 @@ final class TargetWorkingCopy implements Closeable {
             AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         if (plan != null) checkWriters(plan, mayDefer, listener);
+        if (checkout != null && ancestor != null)
+            history.keepSuperseded(tree.artifact(), checkout, ancestor.droppedChanges(checkout, index));
         if (checkout != null && !isCurrent()) checkout.beginUpdate(part, indexFile);
         if (plan == null) return null;
         return history.begin(

@@ -91,12 +91,28 @@ class WorkingCopiesTest extends TwoWritersFixture {
     }
 
     @Test
+    void history_keeps_a_dropped_change_that_is_edited_again() throws IOException {
+        benPushesPlan();
+        Files.writeString(annas.resolve("notes"), "by anna");
+        ok(push(anna, annas));
+        ok(get(ben, bens));
+        Files.writeString(bens.resolve("plan"), "by ben, later");
+        ok(push(ben, bens));
+
+        ok(ben.run(
+                "get", "--history", artifact + ":v2", "-o", folder.resolve("v2").toString()));
+
+        assertThat(folder.resolve("v2/plan")).hasContent("by ben");
+    }
+
+    @Test
     void without_an_ancestor_an_update_replaces_nothing_that_was_pushed_from_here() throws IOException {
         benPushesPlan();
         Files.writeString(annas.resolve("notes"), "by anna");
         ok(push(anna, annas));
         homes.stop(ben);
         Folders.deleteRecursively(StoreFile.HISTORY.in(HomeFile.STORE.in(ben.home())));
+        homes.start(ben, "ben");
 
         assertThat(failed(get(ben, bens))).contains("does not build on v2", "\"notes\", \"plan\"");
         assertThat(bens.resolve("plan")).hasContent("by ben");
@@ -113,6 +129,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
         assertThat(anna.run("shares", "--json").out()).contains("\"conflicts\"", "plan (conflict, anna)");
         Files.delete(annas.resolve("plan (conflict, anna)"));
         assertThat(anna.run("status").err()).doesNotContain("conflict");
+        homes.start(anna, "anna");
     }
 
     @Test
