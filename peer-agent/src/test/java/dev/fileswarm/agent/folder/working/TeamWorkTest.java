@@ -115,6 +115,12 @@ class TeamWorkTest {
 
         private final Set<String> discarded = new HashSet<>();
 
+        /** A partial update may delete the cache. A push fills it again, and so does a whole update of a folder without edits. */
+        private boolean isCached;
+
+        /** The texts that were replaced by hand while no cache had them. History may lack only these. */
+        private final Set<String> uncached = new HashSet<>();
+
         Colleague(String name) throws Exception {
             this.name = name;
             this.folder = root.resolve(name + "-folder");
@@ -153,6 +159,15 @@ class TeamWorkTest {
             else if (before.containsKey(path))
                 Files.move(folder.resolve(path), place(other), StandardCopyOption.REPLACE_EXISTING);
             model.edited(before, disk());
+            noteUncached();
+        }
+
+        private void noteUncached() throws IOException {
+            if (isCached) return;
+            Map<String, String> disk = disk();
+            expected.base.forEach((path, text) -> {
+                if (!text.equals(disk.get(path))) uncached.add(text);
+            });
         }
 
         /** Replaces the folder by a copy from before an update. A conditional push must then not undo that update. */
@@ -209,6 +224,8 @@ class TeamWorkTest {
             }
             if (force) model.overwritten(expected, asked, before, disk());
             else model.updated(expected, asked, before, disk(), said.toString());
+            isCached = part.isEmpty() && (isCached || disk().equals(model.latest()));
+            noteUncached();
             assertEditsAreCounted();
         }
 
@@ -217,8 +234,17 @@ class TeamWorkTest {
             for (Map.Entry<ArtifactVersion, Map<String, String>> version : held.entrySet()) {
                 log("restores v" + version.getKey().number());
                 folder = root.resolve("restored-" + history.size());
-                kept.restore(TreeAgents.request(version.getKey(), folder), NOBODY);
-                assertThat(disk()).isEqualTo(version.getValue());
+                try {
+                    kept.restore(TreeAgents.request(version.getKey(), folder), NOBODY);
+                    assertThat(disk()).isEqualTo(version.getValue());
+                } catch (AgentException e) {
+                    if (!e.is(ErrorCode.NOT_IN_HISTORY)) throw e;
+                    assertThat(TeamModel.namedIn(e.getMessage()))
+                            .as(e.getMessage())
+                            .isNotEmpty()
+                            .map(version.getValue()::get)
+                            .isSubsetOf(uncached);
+                }
             }
             for (String text : discarded) {
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -276,6 +302,7 @@ class TeamWorkTest {
             latest = trees().resolve(Reference.parse(ARTIFACT)).version();
             held.put(latest, model.latest());
             publisher = this;
+            isCached = true;
             history.add("v" + latest.number());
             assertThat(latest.scope().isPrivate()).isTrue();
         }
@@ -328,6 +355,7 @@ class TeamWorkTest {
                 checkout.beginUpdate(Part.whole(KnownVersion.of(latest)), index);
             }
             for (String path : placed) write(path, model.latest().get(path));
+            noteUncached();
             Map<String, String> disk = disk();
             model.received(
                     expected,
