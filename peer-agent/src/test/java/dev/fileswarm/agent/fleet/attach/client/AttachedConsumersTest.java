@@ -111,7 +111,9 @@ class AttachedConsumersTest extends SubscriberFixture {
         tracker.release(APP);
 
         await(State.FAILED, 1);
-        assertThat(List.of(current(), survivor.current(), dead.current())).containsOnly("one");
+        assertThat(List.of(current(), survivor.current())).containsOnly("one");
+        // The failed consumer may try the way back by itself, before the agent's request arrives.
+        TestAgent.until("the failed consumer at v1", () -> dead.current().equals("one"));
         assertThat(survivor.runs()).containsExactly("v2 v1", "v1 v2");
     }
 
