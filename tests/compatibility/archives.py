@@ -1,4 +1,4 @@
-"""The part of a recording that needs release 0.4.0: archives and attachable folders.
+"""The part of a recording with archives and attachable folders.
 
 lucy publishes. milo has an attachable folder with a sidecar. nora archives into a folder, and otto into a bucket.
 """

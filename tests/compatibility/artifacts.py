@@ -1,10 +1,9 @@
-"""The part of a recording that needs artifacts, which the first release does not have.
+"""The part of a recording with artifacts and subscriptions.
 
 dora publishes, finn subscribes and downloads, and gus is a writer and runs a gateway.
 """
 
 import json
-import shlex
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -14,28 +13,6 @@ PEERS = ("dora", "finn", "gus")
 TAGS = {"app": ("latest", "stable"), "model": ("latest",), "data": ("latest",), "note": ("latest",)}
 CHUNK_BYTES = 256 * 1024
 LOGGING_HOOK = 'echo "$FILESWARM_VERSION" >> hook-runs'
-
-# finn runs each of these twice, piped and with --json, while dora is online.
-COMMANDS = """
-status
-shares
-downloads
-subscriptions
-paths
-fingerprint
-versions dora/app
-ls dora/app:v2
-diff dora/app:v1 dora/app:v2
-writers dora/note
-rollout status dora/model
-id app
-verify app dora/app:v1
-verify app dora/app:v2
-get dora/app --dry-run
-get dora/note -o note-OUTPUT
-get dora/nothing
-subscribe dora/app --into srv/app --keep 0
-"""
 
 
 def write(file: Path, text: str, size: int | None = None) -> None:
@@ -141,15 +118,3 @@ def rest_paths() -> list[str]:
         rollout = f"/rollouts/dora/{name}/latest"
         paths += [f"/artifacts/dora/{name}/versions/2", rollout, f"{rollout}/subscribers"]
     return paths
-
-
-def record_outputs(release: Release) -> list[dict[str, object]]:
-    """Runs COMMANDS on the stored state, once finn's downloads have finished."""
-    outputs: list[dict[str, object]] = []
-    with release.agent("dora"), release.agent("finn"):
-        wait_until("finn's downloads", lambda: '"running"' not in release.run("finn", "downloads", "--json"))
-        for line in COMMANDS.strip().splitlines():
-            for form, flags in (("piped", []), ("json", ["--json"])):
-                arguments = shlex.split(line.replace("OUTPUT", form)) + flags
-                outputs.append(release.record("finn", *arguments))
-    return outputs

@@ -1,4 +1,4 @@
-"""The part of a recording that needs release 0.3.0: members, readers, writer keys, staged rollouts and mirrors.
+"""The part of a recording with members, readers, writer keys, staged rollouts and mirrors.
 
 hana publishes and is a mirror. ivan is the canary, and reads through his group. jill reads by name, waits for the
 paused rollout and runs a gateway. kim is a former reader.
@@ -25,21 +25,6 @@ INVITATIONS = {
     "jobs": ("--ephemeral", "--uses", "unlimited", "--expires", "never"),
     "reusable": ("--reusable-names", "--uses", "unlimited", "--expires", "7d"),
 }
-
-# hana runs these. A listing of local times or ages is recorded only as JSON.
-COMMANDS = """
-readers secret
-readers secret --json
-writers build
-writers build --json
-versions build --json
-versions secret --json
-rollout status service
-rollout status service --json
-rollout history service --json
-admin invitations --all --token-file operator-token --json
-admin log --token-file operator-token --json
-"""
 
 
 def admit(release: Release, url: str) -> dict[str, str]:
@@ -125,8 +110,3 @@ def rest_reads() -> list[tuple[str, str]]:
         *(("operator", path) for path in administration),
         *((peer, "/assignments") for peer in ("ivan", "jill")),
     ]
-
-
-def record_outputs(release: Release) -> list[dict[str, object]]:
-    with release.agent("hana"):
-        return [release.record("hana", *line.split()) for line in COMMANDS.strip().splitlines()]

@@ -1,4 +1,4 @@
-"""The part of a recording that starts with release 0.6.0: pushed and downloaded folders, and a startup check.
+"""The part of a recording with pushed and downloaded folders, and a startup check.
 
 uma has pushed two versions of a book in place. The others have been offline since v1. vic, a writer, has all of it, wes
 has one part, xena has two parts from separate downloads, and yuri's download is unfinished. zoe subscribes with a

@@ -1,4 +1,4 @@
-"""The part of a recording that needs release 0.8.0: history, stored links, uploads and a spare.
+"""The part of a recording with history, stored links, uploads and a spare.
 
 edda has pushed three versions of a report, and has pruned v1. v2 deleted a file of mode 600 and a folder of mode 700.
 The writer fritz lost an edit to `get --force`, and has a conflict copy. edda has also pushed `Paper` and `paper` twice
@@ -26,16 +26,6 @@ VERSIONS = {
 }
 PRIVATE = ("--readers", "fritz")
 SPARE_MIN_ENTRIES = 1_000
-
-# edda runs these. A listing of local times is recorded only as JSON.
-COMMANDS = """
-versions edda/report/draft --json
-versions --history edda/report --json
-diff --patch edda/report:v2 edda/report:v3
-diff --patch edda/report:v2 edda/report:v3 --json
-get --history edda/report:v1/draft -o -
-get --history edda/report:v1/nothing
-"""
 
 
 def link(release: Release, *arguments: str) -> str:
@@ -196,8 +186,3 @@ def rest_reads() -> list[tuple[str, str]]:
     parts = ("report/writers", "accounts/readers", "export/readers", "leaflet/readers", "leaflet/sequence")
     paths = [*(f"/artifacts/edda/{part}" for part in parts), *version_paths(VERSIONS)]
     return [*(("edda", path) for path in paths), ("hugo", "/assignments")]
-
-
-def record_outputs(release: Release) -> list[dict[str, object]]:
-    with release.agent("edda"):
-        return [release.record("edda", *line.split()) for line in COMMANDS.strip().splitlines()]

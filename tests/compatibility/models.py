@@ -1,4 +1,4 @@
-"""The part of a recording that needs release 0.5.0: patches, supervised servers, pins, key successions and backups.
+"""The part of a recording with patches, supervised servers, pins, key successions and backups.
 
 pia publishes weights and an engine. quin has the first weights, and runs the engine with `subscribe --run`. ravi has
 the engine in an attachable folder, whose `attach --run` was killed. sam has a pin, and a subscription with a check.

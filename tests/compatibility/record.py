@@ -26,6 +26,7 @@ import fleet
 import folders
 import history_and_links
 import models
+import syncs
 import working_copies
 from bson import json_util  # type: ignore[import-not-found]
 from pymongo import MongoClient  # type: ignore[import-not-found]
@@ -124,15 +125,10 @@ def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list
     add("ann", "GET", "/blocks")
     add("bob", "GET", "/messages")
     add("operator", "GET", "/bans")
-    for path in artifacts.rest_paths() if release.has_artifacts else []:
+    for path in artifacts.rest_paths():
         add("finn", "GET", path)
-    reads = fleet.rest_reads() if release.has_readers else []
-    reads += archives.rest_reads() if release.has_archives else []
-    reads += models.rest_reads() if release.has_successions else []
-    reads += folders.rest_reads() if release.has_startup_checks else []
-    reads += working_copies.rest_reads() if release.has_listings else []
-    reads += history_and_links.rest_reads() if release.has_history else []
-    for caller, path in reads:
+    scenarios = (fleet, archives, models, folders, working_copies, history_and_links, syncs)
+    for caller, path in (read for scenario in scenarios for read in scenario.rest_reads()):
         add(caller, "GET", path, without=("outdated", "unsearched"))
     exchanges.append(send_message(url, tokens))  # a repeat, which the tracker must recognize
     volatile = ("leaseUntil", "tableVersion", "credential", "credentialExpiresAt")
@@ -210,51 +206,30 @@ def main() -> None:
         if folder.exists():
             sys.exit(f"{folder} exists already; remove it first")
     release = Release(checkout, WORK)
-    bucket = Bucket() if release.has_archives else None
+    bucket = Bucket()
     WORK.mkdir(mode=0o700)
     output.mkdir(parents=True)
 
     copy_chart_values(checkout, output)
-    shutil.copy(checkout / "openapi/tracker.yaml", output / "openapi.yaml")
-    (output / "help.jsonl").write_text(release.run("ann", "help", "--json"))
-    peers = ["ann", "bob"]
     with release.tracker() as url:
-        secrets: dict[str, object] = {}
-        if release.has_listings:
-            secrets = working_copies.use_agents(release, url)
-            peers += working_copies.PEERS
-        if release.has_history:
-            secrets |= history_and_links.use_agents(release, url)
-            peers += history_and_links.PEERS
-        if release.has_startup_checks:
-            folders.use_agents(release, url)
-            peers += folders.PEERS
-        if release.has_successions:
-            models.use_agents(release, url)
-            peers += models.PEERS
-        if bucket:
-            archives.use_agents(release, url, bucket)
-            write_zip(output / "bucket.zip", bucket.objects())
-            peers += archives.PEERS
-        if release.has_readers:
-            write_json(output / "secrets.json", secrets | fleet.use_agents(release, url))
-            peers += fleet.PEERS
+        syncs.use_agents(release, url)
+        secrets = working_copies.use_agents(release, url) | history_and_links.use_agents(release, url)
+        folders.use_agents(release, url)
+        models.use_agents(release, url)
+        archives.use_agents(release, url, bucket)
+        write_zip(output / "bucket.zip", bucket.objects())
+        write_json(output / "secrets.json", secrets | fleet.use_agents(release, url))
         use_agents(release, url)
-        if release.has_artifacts:
-            artifacts.use_agents(release, url)
-            peers.append("finn")
+        artifacts.use_agents(release, url)
+        scenarios = (syncs, working_copies, history_and_links, folders, models, archives, fleet)
+        peers = ["ann", "bob", *(peer for scenario in scenarios for peer in scenario.PEERS), "finn"]
         tokens = use_rest(release, url, peers)
         time.sleep(LEASE_SECONDS + 3)  # all peers are offline, so that no response depends on a lease
     copy_state(output)
-    if release.has_successions:
-        models.back_up(release, output / "tracker.backup")
+    models.back_up(release, output / "tracker.backup")
     (output / "documents.json").write_text(dump_documents(release) + "\n")
     with release.tracker(int(url.rpartition(":")[2])):  # on the port that the homes know
         write_json(output / "exchanges.json", record_exchanges(release, url, tokens))
-        if release.has_artifacts:
-            outputs = artifacts.record_outputs(release) + (fleet.record_outputs(release) if release.has_readers else [])
-            outputs += history_and_links.record_outputs(release) if release.has_history else []
-            write_json(output / "outputs.json", outputs)
     shutil.rmtree(WORK)
 
 

@@ -43,26 +43,13 @@ def fetch(url: str, token: str | None = None) -> bytes:
 
 
 class Release:
-    """The launcher of one checkout. The tracker's data, the logs and each peer's folder are below `work`.
+    """The launcher of one checkout. The tracker's data, the logs and each peer's folder are below `work`."""
 
-    Commands use the start-up cache `cache` once `record_cache` has written it.
-    """
-
-    def __init__(self, checkout: Path, work: Path, cache: Path | None = None) -> None:
+    def __init__(self, checkout: Path, work: Path) -> None:
         self.launcher = checkout.resolve() / "fileswarm"
         self.work = work
-        self.cache = cache
         if not self.launcher.is_file():
             sys.exit(f"{checkout} is not a checkout of Fileswarm: it has no launcher")
-        contract = (checkout / "openapi/tracker.yaml").read_text()
-        self.has_artifacts = "/api/v1/artifacts" in contract
-        self.has_readers = "/api/v1/artifacts/{owner}/{name}/readers" in contract
-        self.has_archives = "/api/v1/archives/" in contract  # and attachable folders
-        self.has_successions = "/successions" in contract  # and patches, supervised servers and backups
-        self.has_listings = "/api/v1/listings/" in contract  # and working copies, watches and partial subscriptions
-        commands = checkout / "docs/reference/commands.md"
-        self.has_startup_checks = commands.exists() and "--startup-check" in commands.read_text()
-        self.has_history = (checkout / "docs/reference/history.md").exists()  # and stored links, uploads and spares
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("FILESWARM_")}
         java = {name: value for name, value in os.environ.items() if name.startswith("FILESWARM_JAVA_")}
         self.environment = inherited | java | {"FILESWARM_NO_BUILD": "1", "FILESWARM_NO_TRAIN": "1", "no_proxy": "*"}
@@ -76,13 +63,6 @@ class Release:
         options = f"{JAVA_OPTIONS} {java_options} {self.environment.get('FILESWARM_JAVA_OPTS', '')}"
         return self.environment | {"FILESWARM_JAVA_OPTS": options}
 
-    def record_cache(self, peer: str, *arguments: str) -> None:
-        """Records the classes that a command loads. The peer's agent must be running, or it would record them too."""
-        draft = self.work / "recording.aot"
-        options = f"-XX:-AOTRecordTraining -XX:AOTCacheOutput={draft}"
-        self.with_variables(FILESWARM_JAVA_OPTS=options).run(peer, *arguments)
-        draft.rename(self.cache or sys.exit("the release has no place for a cache"))
-
     def folder(self, peer: str) -> Path:
         """The working folder of the peer's commands."""
         folder = self.work / "peers" / peer
@@ -93,11 +73,10 @@ class Release:
         return self.folder(peer) / "home"
 
     def attempt(self, peer: str, *arguments: str, umask: int = 0o022) -> subprocess.CompletedProcess[str]:
-        has_cache = self.cache and self.cache.exists()
         return subprocess.run(
             [str(self.launcher), "--home", str(self.home(peer)), *arguments],
             cwd=self.folder(peer),
-            env=self._environment(f"-XX:AOTCache={self.cache} -Xlog:aot=off -Xlog:cds=off" if has_cache else ""),
+            env=self._environment(""),
             umask=umask,
             stdin=subprocess.DEVNULL,
             capture_output=True,
@@ -114,13 +93,8 @@ class Release:
             sys.exit(f"{command} ended with status {result.returncode}:\n{result.stdout}{result.stderr}")
         return result.stdout
 
-    def record(self, peer: str, *arguments: str) -> dict[str, object]:
-        """Runs a command, and returns its entry for outputs.json."""
-        result = self.attempt(peer, *arguments)
-        return {"peer": peer, "arguments": arguments, "status": result.returncode, "out": result.stdout.splitlines()}
-
     def join(self, peer: str, link: str, *options: str) -> None:
-        """Joins, and keeps every agent of the home on loopback. The first release lacks that setting."""
+        """Joins, and keeps every agent of the home on loopback."""
         self.run(peer, "join", link, "--name", peer, *options)
         with (self.home(peer) / "config.toml").open("a") as settings:
             settings.write('bind = "127.0.0.1"\n')

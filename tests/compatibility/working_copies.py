@@ -1,21 +1,17 @@
-"""The part of a recording that needs release 0.7.0: working copies, a watch, a partial subscription and a link.
+"""The part of a recording with working copies, a watch, a partial subscription and a link.
 
 abe has pushed v1 of a paper, and the writer bea has pushed v2 from her download. Both have edited their working copies
 since, so only their caches have those versions. abe also watches his notes, of which v2 and v3 are kept, and has made
 a link to the paper's figures. cleo subscribes to the paper's text, and has been offline since v1. dan has one file.
 """
 
-import base64
-import hmac
 import json
-import sys
 
 from artifacts import version_paths, write
-from release import Release, fetch, wait_until
+from release import Release, wait_until
 
 PEERS = ("abe", "bea", "cleo", "dan")
 VERSIONS = {"abe/paper": (1, 2), "abe/notes": (2, 3)}
-LINK_EXPIRY = "4102444800"  # the year 2100
 
 
 def take_turns(release: Release) -> None:
@@ -56,19 +52,10 @@ def await_listed(release: Release, name: str) -> None:
 
 
 def make_link(release: Release, gateway_url: str) -> str:
-    """Returns the link's path. `link` allows only a year, so a signed link is signed again to outlast the tests."""
+    """Returns the link's path."""
     output = release.run("abe", "link", "abe/paper:v1/figures", "--expires", "365d", "--json")
     url: str = json.loads(output.splitlines()[-1])["url"]
-    if release.has_history:  # the link is stored, and the tests move its expiry
-        return url.removeprefix(gateway_url.rstrip("/"))
-    grant, scope = url.partition("/links/")[2].split("/", 1)
-    token = release.run("abe", "gateway", "--print-token").strip()
-    digest = hmac.digest(token.encode(), f"fileswarm-link/1\n{LINK_EXPIRY}\n{scope.rstrip('/')}".encode(), "sha256")
-    signature = base64.urlsafe_b64encode(digest[:16]).decode().rstrip("=")
-    path = f"/links/{LINK_EXPIRY}.{signature}.{grant.split('.')[2]}/{scope}"
-    if fetch(f"{gateway_url}{path}plot") != fetch(f"{url}plot"):
-        sys.exit(f"the release does not treat {path} like its own link")
-    return path
+    return url.removeprefix(gateway_url.rstrip("/"))
 
 
 def use_agents(release: Release, url: str) -> dict[str, object]:

@@ -25,9 +25,6 @@ def install_former(test: Installation) -> list[str]:
     folder, tag = test.options.former_helm, test.options.former_tag
     values = copy.deepcopy(test.values)
     values["image"]["tag"] = tag
-    del values["gateway"]["released"]
-    if tag.startswith("0.4."):  # that release refuses the setting
-        del values["agent"]["settings"]["reserved-space"]
     test.deploy(values, "install", chart=folder / "fileswarm")
     test.apps.kubectl("replace", f"--filename={folder}/examples/server.yaml")
     spec = test.example("attach", folder / "examples")
@@ -53,26 +50,20 @@ def push_and_roll_back(test: Installation, *pods: str) -> None:
 
 
 def from_release(test: Installation) -> None:
-    """A client loses no request through helm upgrade from an earlier release, nor in rollouts to old and new pods"""
+    """A client loses no request through helm upgrade from an earlier release, nor in the rollouts after it"""
     former = install_former(test)
     with steady_client(test, *former):
         before = conditions(test)
-        test.upgrade(image=test.values["image"], agent={"settings": test.values["agent"]["settings"]})
-        expect_image_tag(test, test.options.tag)
-        test.system.helm("rollback", "fileswarm", "--wait")
-        test.await_deployed()
-        expect_image_tag(test, test.options.former_tag)
-        test.deploy(test.values, "upgrade", "--reset-then-reuse-values")
+        test.upgrade(image=test.values["image"])
         expect_image_tag(test, test.options.tag)
         test.expect_serving(1, *former)
         expect(conditions(test), before, "the pods' conditions")
-        push_and_roll_back(test, *former)
 
         test.apps.kubectl("replace", f"--filename={EXAMPLES}/server.yaml")
         recreated = test.create_pods("recreated").values()
         test.expect_serving(1, *recreated)
         add_to_service(test, *recreated)
-        remove_from_service(test, *former)  # before 0.6.0, the examples have no preStop hook
+        remove_from_service(test, *former)
         test.apps.kubectl("delete", "pods", *former)
         push_and_roll_back(test, *recreated)
     test.push()  # later steps expect the newest version

@@ -212,10 +212,9 @@ class RenderingTest(unittest.TestCase):
         with self.assertRaisesRegex(Failure, f"set agent.hostPath={volume['hostPath']['path']},"):
             self.chart.upgraded(agent={"hostPath": "/mnt/other"})
 
-    def test_agents_reserve_space_unless_their_release_cannot(self) -> None:
+    def test_agents_reserve_space(self) -> None:
         self.assertEqual(self.chart.config("agent")["reserved-space"], "16%")
         self.assertEqual(Rendered(agent={"settings": {"reserved-space": 0}}).config("agent")["reserved-space"], 0)
-        self.assertNotIn("reserved-space", Rendered(image={"tag": "0.4.0"}).config("agent"))
 
     def test_agents_have_a_priority_class(self) -> None:
         (created,) = self.chart.all("PriorityClass")

@@ -1,7 +1,6 @@
 """The cluster under test: closed, on HTTPS, and with links that are slow enough for faults to hit transfers."""
 
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from pathlib import Path
 
 from history import History
@@ -13,9 +12,7 @@ LINK_MBIT = 40
 
 
 class Cluster:
-    def __init__(
-        self, folder: Path, launcher: Path, history: History, mongod: Path | None, earlier: Path | None
-    ) -> None:
+    def __init__(self, folder: Path, launcher: Path, history: History, mongod: Path | None) -> None:
         self.history = history
         self._lab = lab = Lab(Network(1), folder, launcher, history)
         self.store = ReplicaSet([Mongod(lab, self._new_host(), mongod) for _ in range(3)]) if mongod else None
@@ -24,8 +21,8 @@ class Cluster:
         self.publishers = [Machine(lab, self._new_host(), name) for name in ("anna", "ben")]
         self.subscribers = [Machine(lab, self._new_host(), f"web-{n}") for n in (1, 2, 3)]
         self.reader = Machine(lab, self._new_host(), "reader")
-        self.earlier = Machine(replace(lab, launcher=earlier), self._new_host(), "earlier") if earlier else None
-        self.machines = [*self.publishers, *self.subscribers, self.reader, *filter(None, [self.earlier])]
+        self.by_hand = Machine(lab, self._new_host(), "by-hand")
+        self.machines = [*self.publishers, *self.subscribers, self.reader, self.by_hand]
         self.nodes: list[Node] = [*(self.store.members if self.store else []), *self.trackers, *self.machines]
         self._spare_host = self._new_host()
         self._newcomers: list[Machine] = []

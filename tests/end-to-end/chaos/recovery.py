@@ -85,8 +85,8 @@ class Recovery:
     def _litter(self) -> Iterator[Path]:
         artifacts = self._traffic.artifacts
         for machine in self._cluster.machines:
-            if machine is self._cluster.earlier:
-                continue
+            if machine is self._cluster.by_hand:
+                continue  # its last turn may have left a download to resume
             yield from _other_than(machine.folder / "files", *(artifact.name for artifact in artifacts))
             for pattern in TEMPORARY_NAMES:
                 # The cache of indexes resumes its partial files, and evicts them by age.

@@ -1,4 +1,4 @@
-"""A synced folder during the faults: three machines append to its files, and an earlier release takes turns by hand."""
+"""A synced folder during the faults: three machines append to its files, and a fourth takes turns by hand."""
 
 import contextlib
 import itertools
@@ -25,7 +25,7 @@ class Team:
         self._history = cluster.history
         self._successes = successes
         self._members = [*cluster.publishers, cluster.subscribers[0]]
-        self._by_hand = cluster.earlier
+        self._by_hand = cluster.by_hand
         self._small_disk = self._folder_on(self._members[-1]).parent
         self._numbers = itertools.count()
         self._written: set[str] = set()
@@ -40,12 +40,11 @@ class Team:
         self._small_disk.mkdir()
         subprocess.run(["mount", "-t", "tmpfs", "-o", SMALL_DISK, "tmpfs", self._small_disk], check=True)
         self._append(owner, SHARED_FILES[0], self._written)
-        writers = ",".join(machine.name for machine in (*others, self._by_hand) if machine)
+        writers = ",".join(machine.name for machine in (*others, self._by_hand))
         owner.must("sync", "synced/team", "--with", writers)
         for machine in others:
             machine.must("sync", "synced/team", REFERENCE)
-        if self._by_hand:
-            self._by_hand.must("get", REFERENCE, "--into", "synced")
+        self._by_hand.must("get", REFERENCE, "--into", "synced")
 
     def close(self) -> None:
         if self._small_disk.is_mount():
@@ -79,7 +78,7 @@ class Team:
     def take_turn(self, _: Random) -> None:
         machine = self._by_hand
         update = ("get", REFERENCE, "--into", "synced", "--keep-both", "--give-up-after", "5")
-        if not machine or machine.run(*update).status:
+        if machine.run(*update).status:
             return
         self._append(machine, "by-hand.txt", self._written_by_hand)
         if machine.run("push", "synced/team", REFERENCE, "--if-current").status == 0:
@@ -107,7 +106,7 @@ class Team:
             return
         found = lines_in(first)
         # A turn that has lost its race stays on its machine.
-        also_by_hand = found | lines_in(self._read(self._by_hand)) if self._by_hand else found
+        also_by_hand = found | lines_in(self._read(self._by_hand))
         lost = (self._written - found) | (self._written_by_hand - also_by_hand)
         self._history.require(not lost, f"the synced folder has lost {sorted(lost)}")
         self._successes["synced writes"] = len(self._written)

@@ -9,10 +9,6 @@ The others are ephemeral members, named after their node or component.
 {{- $ports := dict "port-range" "7000" "metrics-port" 7381 "metrics-bind" "0.0.0.0" }}
 {{- $given := (get .root.Values .name).settings | default dict }}
 {{- $defaults := .settings | default dict }}
-{{- if hasPrefix "0.4." .root.Values.image.tag }}
-  {{- /* That release refuses unknown settings. */}}
-  {{- $defaults = omit $defaults "reserved-space" "subscriptions-root" }}
-{{- end }}
 {{- $owners := dict }}
 {{- range $owner, $fingerprint := .root.Values.fingerprints }}
   {{- $_ := set $owners "fingerprints" (append ($owners.fingerprints | default list) (printf "%s=%s" $owner $fingerprint)) }}

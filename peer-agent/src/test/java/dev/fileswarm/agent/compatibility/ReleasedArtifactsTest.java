@@ -74,6 +74,18 @@ class ReleasedArtifactsTest {
     }
 
     @Test
+    void downloaded_and_subscribed_copies_are_listed_as_unchanged() {
+        cluster.startAgent("finn");
+
+        assertThat(fields(cluster.run("finn", "shares"), "share", "kind", "name", "changed"))
+                .contains(
+                        "downloaded dora/app:v1 false",
+                        "downloaded dora/app:v2 false",
+                        "downloaded dora/model:v1 false",
+                        "downloaded dora/note:v1 false");
+    }
+
+    @Test
     void a_version_that_a_writer_signed_is_served() {
         cluster.startAgent("gus");
 

@@ -73,7 +73,6 @@ final class ReleasedCluster {
                 PeerKey.of(bytes(cluster.required("publicKey"))).toPublicKey(),
                 keys.generatePrivate(new PKCS8EncodedKeySpec(bytes(cluster.required("privateKey")))));
         FakeTracker tracker = FakeTracker.start(cluster.required("trackerId").asString(), new TestSigner(clusterKeys));
-        if (release.compareTo(Release.THIRD) < 0) tracker.features = Set.of();
         // Agents check the stored grants, which last a day, against the tracker's clock.
         String recordedAt =
                 release.read("recording.json").required("recordedAt").asString();

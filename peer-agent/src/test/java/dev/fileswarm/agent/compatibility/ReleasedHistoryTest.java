@@ -64,6 +64,21 @@ class ReleasedHistoryTest {
     }
 
     @Test
+    void the_versions_keep_their_messages_and_can_be_compared() {
+        cluster.startAgent("edda");
+
+        List<JsonNode> versions = cluster.run("edda", "versions", "--history", "edda/report");
+        List<JsonNode> changes = cluster.run("edda", "diff", "--patch", "edda/report:v2", "edda/report:v3");
+
+        assertThat(fields(versions, "revision", "version", "files", "restorable", "pushedBy", "message"))
+                .containsExactly("3 4 true edda ", "2 4 true edda the second draft", "1 6 true edda ");
+        assertThat(fields(changes, "change", "patch"))
+                .singleElement()
+                .asString()
+                .contains("-summary 1\n+summary 3\n");
+    }
+
+    @Test
     void a_discarded_edit_is_listed_and_restored() {
         cluster.startAgent("fritz");
 

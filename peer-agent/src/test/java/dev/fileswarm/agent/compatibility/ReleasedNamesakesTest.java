@@ -232,19 +232,4 @@ class ReleasedNamesakesTest {
         assertThat(describe(UPPER)).isEmpty();
         assertThat(describe(LOWER)).isEqualTo(expected(LOWER));
     }
-
-    @Test
-    void what_the_release_adds_after_a_downgrade_is_merged() throws IOException {
-        open();
-        assertThat(folderOf(UPPER).getFileName().toString())
-                .as("the release thins each folder with a plus sign")
-                .doesNotContain("+");
-        store.erase(UPPER, 2);
-        Folders.deleteRecursively(mixed);
-        restoreTo(mixed);
-
-        open();
-
-        assertSeparate();
-    }
 }

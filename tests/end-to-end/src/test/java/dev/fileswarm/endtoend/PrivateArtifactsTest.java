@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Tries every way to a private artifact as each kind of outsider, and shows that a reader succeeds. The agent's PrivateFramesTest
- * does the same for single frames and invalid grants, and tests/compatibility/exchange.py with the programs of earlier releases.
+ * does the same for single frames and invalid grants.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1) // among the longest classes, so it starts first
