@@ -38,7 +38,6 @@ class Member:
             signature=self.sign(f"fileswarm/1 register\n{self.cluster}\n{name}\n{nonce}\n0\n0"),
             tcpPort=0,
             udpPort=0,
-            agentVersion="0.7.0",
         )["token"]
 
     def publish(self, name: str, paths: list[bytes], readers: list[str]) -> None:

@@ -171,13 +171,16 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 no-key:
                   $ref: "#/components/examples/no-key"
                 not-allowed:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `no-key`: Key required."
+          description: "`not-allowed`: Not allowed. `agent-too-old`: Agent too old.\
+            \ `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -2037,7 +2040,7 @@ paths:
               u3164\\uFFA0]*$"
           pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - description: Also list the removed versions among the 1000 numbers from this
-          one. Feature `removed-versions`.
+          one.
         in: query
         name: removedFrom
         required: false
@@ -3589,7 +3592,7 @@ paths:
       - artifacts
   /api/v1/artifacts/{owner}/{name}/versions/{number}/signature:
     put:
-      description: "For the owner, and not for a writer's version. Feature `successions`."
+      description: "For the owner, and not for a writer's version."
       operationId: signVersionAgain
       parameters:
       - example: ann
@@ -4288,7 +4291,7 @@ paths:
       - artifacts
     put:
       description: "For operators. The writer's keys lose their rights to this artifact,\
-        \ also in later lists. Their earlier records stay valid. Feature `successions`."
+        \ also in later lists. Their earlier records stay valid."
       operationId: disableWriter
       parameters:
       - example: ann
@@ -4584,7 +4587,7 @@ paths:
       - rollouts
   /api/v1/audit:
     get:
-      description: Newest first. Feature `members`.
+      description: Newest first.
       operationId: listAuditEntries
       parameters:
       - description: "Only entries by or about this member, or about its artifacts."
@@ -6378,7 +6381,6 @@ paths:
       description: The importers divide the chunks and fetch them from other sites;
         the rest of the site fetches from its neighbors. This tracker lists the caller
         for 30 seconds; repeat the request to stay listed. Requires a key (`no-key`).
-        Feature `sites`.
       operationId: joinNeighbors
       parameters:
       - example: b283788fa43abed20cc491063bfa3a455ebca761853c409a9e3acec9712632bc-9
@@ -7053,7 +7055,6 @@ paths:
       tags:
       - operator
     post:
-      description: Feature `members`.
       operationId: createInvitation
       requestBody:
         content:
@@ -7521,7 +7522,7 @@ paths:
       - paths
   /api/v1/members:
     get:
-      description: Sorted by name. Feature `members`.
+      description: Sorted by name.
       operationId: listMembers
       parameters:
       - description: A part of the name.
@@ -9250,7 +9251,7 @@ paths:
               uFFA0]*$"
           pattern: "^[^/\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
       - description: "Only names with this extension, such as `c` or `tar.gz`, ignoring\
-          \ case. Feature `extension`."
+          \ case."
         in: query
         name: extension
         required: false
@@ -9704,7 +9705,7 @@ paths:
         schema:
           type: string
       - description: "Only names with this extension, such as `c` or `tar.gz`, ignoring\
-          \ case. Feature `extension`."
+          \ case."
         in: query
         name: extension
         required: false
@@ -10261,6 +10262,8 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 bad-signature:
                   $ref: "#/components/examples/bad-signature"
                 banned:
@@ -10280,7 +10283,8 @@ paths:
           description: "`bad-signature`: Invalid signature. `join-secret-required`:\
             \ Join secret required. `join-secret-wrong`: Wrong join secret. `invitation-expired`:\
             \ Invitation expired. `invitation-used-up`: Invitation used up. `invitation-revoked`:\
-            \ Invitation revoked. `banned`: Name banned."
+            \ Invitation revoked. `banned`: Name banned. `agent-too-old`: Agent too\
+            \ old."
         "406":
           content:
             application/problem+json:
@@ -10991,8 +10995,7 @@ paths:
     put:
       description: "Members that the tracker sees at your public address also get\
         \ your local addresses. Unless a probe succeeds, you get a `dial-back` event\
-        \ when a downloader needs you. The report lasts until the next sign-in. Feature\
-        \ `dial-back`."
+        \ when a downloader needs you. The report lasts until the next sign-in."
       operationId: reportConnectivity
       parameters:
       - example: ann
@@ -11226,11 +11229,13 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 not-allowed:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed."
+          description: "`not-allowed`: Not allowed. `agent-too-old`: Agent too old."
         "404":
           content:
             application/problem+json:
@@ -11327,7 +11332,7 @@ paths:
   /api/v1/peers/{name}/status:
     put:
       description: "Replaces the previous report. Only operators see it, except for\
-        \ the site. Feature `members`."
+        \ the site."
       operationId: reportStatus
       parameters:
       - example: ann
@@ -11489,7 +11494,7 @@ paths:
       - peers
   /api/v1/peers/{name}/successions:
     get:
-      description: "Oldest first, in one page. Feature `successions`."
+      description: "Oldest first, in one page."
       operationId: listSuccessions
       parameters:
       - example: ann
@@ -12852,6 +12857,8 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 bad-signature:
                   $ref: "#/components/examples/bad-signature"
                 banned:
@@ -12861,7 +12868,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`bad-signature`: Invalid signature. `banned`: Name banned.\
-            \ `no-key`: Key required."
+            \ `agent-too-old`: Agent too old. `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -13183,8 +13190,7 @@ paths:
       - sessions
   /api/v1/sessions/current/quotas:
     get:
-      description: "Covers offers, holdings, artifacts and versions. Earlier trackers\
-        \ answer `not-found`."
+      description: "Covers offers, holdings, artifacts and versions."
       operationId: getQuotas
       responses:
         "200":
@@ -13304,7 +13310,7 @@ paths:
     put:
       description: "Until it signs out, the caller is a writer of every artifact whose\
         \ list of writers has this key. docs/internals/artifacts.md specifies the\
-        \ signature. Feature `writer-keys`."
+        \ signature."
       operationId: proveWriterKey
       requestBody:
         content:
@@ -13626,11 +13632,13 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 not-allowed:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed."
+          description: "`not-allowed`: Not allowed. `agent-too-old`: Agent too old."
         "404":
           content:
             application/problem+json:
@@ -14057,7 +14065,7 @@ paths:
     post:
       description: "Needs an invitation that replaces a key, and does not use it up.\
         \ Its secret also serves as a token for reading that owner's artifacts, rollouts\
-        \ and successions. Feature `successions`."
+        \ and successions."
       operationId: reviewSuccession
       requestBody:
         content:
@@ -14290,6 +14298,15 @@ paths:
       - tracker
 components:
   examples:
+    agent-too-old:
+      summary: Agent too old
+      value:
+        code: agent-too-old
+        detail: "What happened, why, and what to try."
+        instance: /api/v1/...
+        status: 403
+        title: Agent too old
+        type: urn:fileswarm:problem:agent-too-old
     already-blocked:
       summary: Name already blocked
       value:
@@ -15273,9 +15290,8 @@ components:
           format: date-time
         features:
           type: array
-          description: The optional parts of the API that this tracker implements.
-            Send a field that belongs to a feature only if the feature is listed.
-            Absent before version 0.3.0.
+          description: "Names of parts of the API. Every tracker has all of them,\
+            \ and the list is constant."
           items:
             type: string
         nonce:
@@ -15815,7 +15831,7 @@ components:
           type:
           - string
           - "null"
-          description: The member whose key the invitation replaces. Feature `successions`.
+          description: The member whose key the invitation replaces.
           not:
             type: string
             pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
@@ -15914,7 +15930,7 @@ components:
             $ref: "#/components/schemas/PeerAddress"
         agentVersion:
           type: string
-          description: Absent for agents before 0.3.0.
+          description: Absent if its last sign-in reported none.
         banned:
           type: boolean
         ephemeral:
@@ -15943,11 +15959,11 @@ components:
           type: boolean
         outdated:
           type: boolean
-          description: Whether the agent is older than this tracker.
+          description: "Whether the agent is older than this tracker, or the member\
+            \ has a key and reported no version."
         reachability:
           type: string
-          description: "Whether the tracker could connect to it. Unknown while offline,\
-            \ and before 0.3.0."
+          description: Whether the tracker could connect to it. Unknown while offline.
           pattern: ^(reachable|unreachable|not-listening|unknown)$
         registeredAt:
           type: string
@@ -16188,7 +16204,7 @@ components:
           type: integer
           format: int32
           description: "The subscribers that are unhealthy on the version, or were\
-            \ when it was superseded. Absent before version 0.5.0."
+            \ when it was superseded."
         version:
           type: integer
           format: int64
@@ -16894,7 +16910,7 @@ components:
         agentVersion:
           type: string
           description: "The version reported at the last sign-in. Absent for anonymous\
-            \ callers, and for agents before 0.3.0."
+            \ callers, and if none was reported."
         ephemeral:
           type: boolean
           description: True for a member that vanishes when it stops; otherwise absent.
@@ -17180,8 +17196,9 @@ components:
           type:
           - string
           - "null"
-          description: "The agent's version, for the peer's record. Feature `agent-version`."
-          example: 0.3.0
+          description: "The Fileswarm release of an agent, which must not be below\
+            \ the tracker's `minVersion`. Other clients leave it out."
+          example: 0.10.0
           pattern: "^[!-~]{1,64}$"
         joinSecret:
           type:
@@ -17701,8 +17718,9 @@ components:
           type:
           - string
           - "null"
-          description: "The agent's version, for the peer's record. Feature `agent-version`."
-          example: 0.3.0
+          description: "The Fileswarm release of an agent, which must not be below\
+            \ the tracker's `minVersion`. Other clients leave it out."
+          example: 0.10.0
           pattern: "^[!-~]{1,64}$"
         name:
           type: string
@@ -17926,7 +17944,7 @@ components:
           type: integer
           format: int32
           description: Online subscribers in the state `live` that are unhealthy.
-            `live` leaves them out. Absent before version 0.5.0.
+            `live` leaves them out.
         waiting:
           type: integer
           format: int32
@@ -17970,7 +17988,7 @@ components:
           - boolean
           - "null"
           description: Whether the peer vouches for a version only through the hooks
-            that it reports. Needs the feature `attachable`.
+            that it reports.
         name:
           type:
           - string
@@ -18006,7 +18024,7 @@ components:
           - array
           - "null"
           description: "What the peer keeps copies of. An archive gets assignments,\
-            \ but is no subscriber of any rollout. Needs the feature `archives`."
+            \ but is no subscriber of any rollout."
           items:
             $ref: "#/components/schemas/ArchiveRequest"
         items:
@@ -18206,9 +18224,8 @@ components:
           description: "The raw Ed25519 public key that signs credentials, in base64url."
         features:
           type: array
-          description: The optional parts of the API that this tracker implements.
-            Send a field that belongs to a feature only if the feature is listed.
-            Absent before version 0.3.0.
+          description: "Names of parts of the API. Every tracker has all of them,\
+            \ and the list is constant."
           items:
             type: string
         gatewayUrl:
@@ -18223,7 +18240,7 @@ components:
           description: How long a peer stays online after a heartbeat.
         minVersion:
           type: string
-          description: The oldest supported agent version.
+          description: The oldest agent version that the tracker admits.
         open:
           type: boolean
           description: Whether anyone can read and register without the join secret.

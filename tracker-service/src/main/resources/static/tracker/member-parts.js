@@ -42,10 +42,10 @@ export function Ago({ time }) {
 
 /**
  * @param {Member} member
- * @returns {string} agents report their version since 0.3.0
+ * @returns {string}
  */
-export function agentVersionOf({ agentVersion, outdated }) {
-  return agentVersion ?? (outdated ? '< 0.3.0' : 'Unknown');
+export function agentVersionOf({ agentVersion }) {
+  return agentVersion ?? 'Unknown';
 }
 
 /** @param {{member: Member}} props */

@@ -29,7 +29,7 @@ export function Readers({ owner, name }) {
     const button = html`<${FormButton} key="restrict" title="Make private" action="Make private" icon="lock" onSubmit=${restrict}>
       ${field}
       <${Notice} tone="warning" title="This cannot be undone">
-        The artifact is hidden from all others at once, and new versions are protected. Earlier versions, and files unchanged since, were public. Agents before 0.3.0 get no new version.
+        The artifact is hidden from all others at once, and new versions are protected. Earlier versions, and files unchanged since, were public.
       <//>
     <//>`;
     return html`<${Card} title="Readers" actions=${operator && button}><p class="muted">Every machine can read this artifact.</p><//>`;

@@ -142,8 +142,8 @@ public final class Api {
             assertThat(problem.path("status").asInt()).isEqualTo(status);
             assertThat(problem.path("title").asString("")).isNotEmpty();
             assertThat(problem.path("detail").asString("")).isNotEmpty();
-            if (code.equals("unknown-peer")) // agents up to 0.3.0 look for the name in the detail
-            assertThat(problem.path("detail").asString())
+            if (code.equals("unknown-peer"))
+                assertThat(problem.path("detail").asString())
                         .contains("'" + problem.path("peer").asString("") + "'");
             return this;
         }

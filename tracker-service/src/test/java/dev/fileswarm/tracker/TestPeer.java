@@ -2,6 +2,9 @@ package dev.fileswarm.tracker;
 
 import static dev.fileswarm.tracker.Api.body;
 
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
+import dev.fileswarm.tracker.peer.PeerMemory;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -12,6 +15,7 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.springframework.data.mongodb.core.MongoOperations;
 
 /** A name with a key, as a client holds it: it signs what the tracker asks for. Written from the contract alone. */
 public final class TestPeer {
@@ -122,6 +126,14 @@ public final class TestPeer {
         Map<String, Object> request = registration(challenge("register").is(201), 42_000, 42_001);
         request.put("agentVersion", agentVersion);
         return keep(api.post("/api/v1/peers", request));
+    }
+
+    /** Leaves the record as a tracker of that release has written it at a sign-in. */
+    public void recordVersion(TestTracker tracker, String agentVersion) {
+        tracker.bean(MongoOperations.class)
+                .getCollection("peers")
+                .updateOne(Filters.eq(name.toLowerCase(Locale.ROOT)), Updates.set("agentVersion", agentVersion));
+        tracker.bean(PeerMemory.class).missed();
     }
 
     public String key() {

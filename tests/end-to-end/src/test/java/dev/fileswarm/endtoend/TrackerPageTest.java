@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -486,10 +487,11 @@ class TrackerPageTest {
     }
 
     @Test
-    void machines_are_filtered_grouped_and_opened_and_old_agents_stand_out() throws IOException {
+    void machines_are_filtered_grouped_and_opened_and_old_agents_stand_out()
+            throws IOException, GeneralSecurityException {
         push("config", "first");
         peer("edge-new", "99.0.0");
-        RestPeer old = peer("edge-old", "0.2.9");
+        RestPeer old = RestPeer.registerWithKey(network.trackerUrl(), "edge-old", Map.of());
         old.subscribe("ann", "config");
         old.report("failed", Map.of("reason", "<i>disk full</i>"));
 
@@ -498,7 +500,7 @@ class TrackerPageTest {
         browser.click(".table-header input[type=checkbox]");
         browser.click(".tabs a", "Old agents");
         browser.await("h2", "1 selected");
-        browser.await(ROW + " .badge", "Old: 0.2.9");
+        browser.await(ROW + " .badge", "Old: Unknown");
         browser.click("button", "Add to group");
         fill("group", "upgrade" + Keys.ENTER);
         browser.await(".toast", "Added 1 machine to @upgrade");

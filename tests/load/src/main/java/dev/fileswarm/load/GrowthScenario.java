@@ -19,7 +19,7 @@ final class GrowthScenario {
     private static final Duration POLL_INTERVAL_PER_SUBSCRIBER = Duration.ofMillis(2);
 
     private static final String HEADER =
-            "subscribers  agents   join s  rollout s  |  each: events  keep-alives  join ms  rollout ms  total ms";
+            "subscribers  join s  rollout s  |  each: events  keep-alives  join ms  rollout ms  total ms";
 
     private final Target target;
     private final ProcessTimes times = new ProcessTimes();
@@ -31,27 +31,25 @@ final class GrowthScenario {
         times.watch("tracker", List.of(trackerPid));
     }
 
-    /** Plays one fleet after the other. Each is a size, followed by {@code :earlier} for agents of an earlier release. */
+    /** Plays one fleet after the other. Each is given by its size. */
     void run(List<String> fleets) throws IOException, InterruptedException, GeneralSecurityException {
         new Fleet(target).join(RESIDENTS, RolloutPeer::openIdleStream);
         out.println(HEADER);
         List<RolloutPeer> previous = List.of();
-        for (String description : fleets) {
+        for (String size : fleets) {
             Fleet fleet = new Fleet(target);
             fleet.forEach(previous, RolloutPeer::leave);
-            previous = measure(
-                    fleet, Integer.parseInt(description.replace(":earlier", "")), description.endsWith(":earlier"));
+            previous = measure(fleet, Integer.parseInt(size));
         }
         out.println("load average: " + ProcessTimes.loadAverage());
     }
 
-    private List<RolloutPeer> measure(Fleet fleet, int size, boolean isEarlier)
+    private List<RolloutPeer> measure(Fleet fleet, int size)
             throws IOException, InterruptedException, GeneralSecurityException {
         Player publisher = fleet.joinPublisher();
         Sample start = sample();
         List<RolloutPeer> peers = fleet.join(size, peer -> {
-            peer.openStream(/* mayNarrow= */ !isEarlier);
-            if (isEarlier) peer.readList("/api/v1/peers?online=true&limit=1000");
+            peer.openStream(/* mayNarrow= */ true);
             peer.readList("/api/v1/offers?limit=1000");
             peer.subscribe(publisher.name);
         });
@@ -62,9 +60,8 @@ final class GrowthScenario {
         }
         Sample live = sample();
         out.printf(
-                "%11d  %-7s  %6.1f  %9.1f  |  %12.1f  %11.1f  %7.2f  %10.2f  %8.2f%n",
+                "%11d  %6.1f  %9.1f  |  %12.1f  %11.1f  %7.2f  %10.2f  %8.2f%n",
                 size,
-                isEarlier ? "earlier" : "current",
                 joined.wallSeconds() - start.wallSeconds(),
                 live.wallSeconds() - joined.wallSeconds(),
                 peers.stream().mapToInt(RolloutPeer::events).average().orElse(0),

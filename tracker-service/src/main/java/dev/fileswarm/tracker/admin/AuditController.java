@@ -32,10 +32,7 @@ class AuditController {
         this.audit = audit;
     }
 
-    @Operation(
-            operationId = "listAuditEntries",
-            summary = "Read the audit log",
-            description = "Newest first. Feature `members`.")
+    @Operation(operationId = "listAuditEntries", summary = "Read the audit log", description = "Newest first.")
     @Fails(ErrorCode.NOT_ALLOWED)
     @GetMapping("/api/v1/audit")
     Page<AuditEntry> list(

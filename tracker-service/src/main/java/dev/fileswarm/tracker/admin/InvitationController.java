@@ -73,7 +73,7 @@ class InvitationController {
             @Nullable
             String installLine) {}
 
-    @Operation(operationId = "createInvitation", summary = "Create an invitation", description = "Feature `members`.")
+    @Operation(operationId = "createInvitation", summary = "Create an invitation")
     @Fails({ErrorCode.NOT_ALLOWED, ErrorCode.NAME_INVALID, ErrorCode.UNKNOWN_PEER})
     @PostMapping("/invitations")
     @ResponseStatus(HttpStatus.CREATED)

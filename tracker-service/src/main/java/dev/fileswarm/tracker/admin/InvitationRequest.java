@@ -47,7 +47,7 @@ record InvitationRequest(
         @Nullable
         String note,
 
-        @Schema(description = "The member whose key the invitation replaces. Feature `successions`.") @Nullable
+        @Schema(description = "The member whose key the invitation replaces.") @Nullable
         String replaces) {
     private static final long DAY_SECONDS = 86_400;
     private static final long MAX_SECONDS = 36_500 * DAY_SECONDS;

@@ -74,10 +74,7 @@ class MemberController {
             @Schema(requiredMode = REQUIRED) List<String> writes,
             @Schema(requiredMode = REQUIRED) List<MemberRollouts.LastReport> reports) {}
 
-    @Operation(
-            operationId = "listMembers",
-            summary = "List members",
-            description = "Sorted by name. Feature `members`.")
+    @Operation(operationId = "listMembers", summary = "List members", description = "Sorted by name.")
     @Fails(ErrorCode.NOT_ALLOWED)
     @GetMapping
     Page<MemberView> list(

@@ -23,16 +23,19 @@ record MemberView(
         @Schema(requiredMode = REQUIRED) List<String> groups,
         @Nullable String site,
 
-        @Schema(description = "Absent for agents before 0.3.0.") @Nullable
+        @Schema(description = "Absent if its last sign-in reported none.") @Nullable
         String agentVersion,
 
-        @Schema(requiredMode = REQUIRED, description = "Whether the agent is older than this tracker.")
+        @Schema(
+                requiredMode = REQUIRED,
+                description =
+                        "Whether the agent is older than this tracker, or the member has a key and reported no version.")
         boolean outdated,
 
         @Schema(
                 requiredMode = REQUIRED,
                 pattern = REACHABILITY,
-                description = "Whether the tracker could connect to it. Unknown while offline, and before 0.3.0.")
+                description = "Whether the tracker could connect to it. Unknown while offline.")
         String reachability,
 
         @Schema(requiredMode = REQUIRED) Instant registeredAt,

@@ -28,7 +28,7 @@ class ArtifactAudit {
     }
 
     void moved(Author author, ArtifactId id, Optional<TagMove> before, TagMove move) {
-        boolean isRollback = before.filter(former -> isRollback(former, move)).isPresent();
+        boolean isRollback = before.isPresent() && move.attributes().containsKey(MoveAttributes.ROLLBACK);
         log.record(
                 isRollback ? AuditAction.ROLLBACK : AuditAction.TAG,
                 id + ":" + move.name(),
@@ -65,12 +65,6 @@ class ArtifactAudit {
         return list.stream()
                 .filter(writer -> writer.lastNumber() == null && !other.contains(writer))
                 .map(Writer::name);
-    }
-
-    /** Before 0.5.0, a rollback without a strategy is not marked. It goes to an older version and names no previous one. */
-    private static boolean isRollback(TagMove former, TagMove move) {
-        return move.attributes().containsKey(MoveAttributes.ROLLBACK)
-                || (move.number() < former.number() && !move.attributes().containsKey(MoveAttributes.PREVIOUS));
     }
 
     private static String writerKey(Author author) {

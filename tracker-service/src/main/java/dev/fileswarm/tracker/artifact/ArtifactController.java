@@ -115,7 +115,7 @@ class ArtifactController {
             @PathVariable String name,
             @Parameter(
                             description = "Also list the removed versions among the " + RemovedView.NUMBERS
-                                    + " numbers from this one. Feature `removed-versions`.")
+                                    + " numbers from this one.")
                     @RequestParam(required = false)
                     @Min(1)
                     @Nullable
@@ -196,7 +196,7 @@ class ArtifactController {
     @Operation(
             operationId = "signVersionAgain",
             summary = "Sign a version with the owner's new key",
-            description = "For the owner, and not for a writer's version. Feature `successions`.")
+            description = "For the owner, and not for a writer's version.")
     @Fails({
         ErrorCode.NOT_ALLOWED,
         ErrorCode.NO_KEY,

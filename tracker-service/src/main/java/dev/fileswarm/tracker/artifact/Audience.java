@@ -7,9 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The members that may read one artifact, as the store had it at one moment. */
 public final class Audience {
-    public static final String NEEDS_UPGRADE =
-            "private artifacts need Fileswarm 0.3.0 or later; upgrade this machine's agent";
-
     static final Audience PUBLIC = new Audience(null, List.of());
 
     private final @Nullable ReadersDocument list;
@@ -30,15 +27,6 @@ public final class Audience {
                 || list.belongsTo(member)
                 || (member.hasKey() && list.readers().stream().anyMatch(reader -> reader.admits(member)))
                 || writers.stream().anyMatch(writer -> writer.admits(member));
-    }
-
-    /** An agent that reports no version predates private artifacts. Its gateway would show them to every client. */
-    public boolean needsUpgradeOf(PeerInfo member) {
-        return isPrivate() && member.agentVersion() == null;
-    }
-
-    public boolean admits(PeerInfo member) {
-        return includes(member) && !needsUpgradeOf(member);
     }
 
     boolean admitsWriterKey(String key) {

@@ -113,7 +113,7 @@ class Publisher implements QuotaUsage {
         throw new ProblemException(
                 ErrorCode.NOT_ALLOWED,
                 id + " is private, and this version lacks the salt of its readers in the attribute '"
-                        + ReadersDocument.ATTRIBUTE + "'. Push again; upgrade an agent that is older than 0.3.0.");
+                        + ReadersDocument.ATTRIBUTE + "'. Push again.");
     }
 
     @Override

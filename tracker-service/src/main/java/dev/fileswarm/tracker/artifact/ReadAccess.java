@@ -4,8 +4,6 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Peers;
-import dev.fileswarm.tracker.problem.ErrorCode;
-import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import java.util.Collection;
 import java.util.HashMap;
@@ -73,20 +71,11 @@ public class ReadAccess {
         Lazy<Optional<PeerInfo>> member = Lazy.of(() -> caller.peer().flatMap(peers::find));
         return audience -> !audience.isPrivate()
                 || caller.operator()
-                || member.get()
-                        .filter(self -> isEntitled(self, audience) && !audience.needsUpgradeOf(self))
-                        .isPresent();
+                || member.get().filter(self -> isEntitled(self, audience)).isPresent();
     }
 
-    /** For a request that names the artifact. Fails for a reader whose agent is too old, so that it learns why. */
     boolean mayRead(Caller caller, Audience audience) {
-        if (!audience.isPrivate() || caller.operator()) return true;
-        Optional<PeerInfo> reader = caller.peer().flatMap(peers::find).filter(self -> isEntitled(self, audience));
-        if (reader.filter(audience::needsUpgradeOf).isPresent()) {
-            throw new ProblemException(
-                    ErrorCode.NOT_ALLOWED, "Your sign-in reported no agentVersion: " + Audience.NEEDS_UPGRADE + ".");
-        }
-        return reader.isPresent();
+        return filterFor(caller).test(audience);
     }
 
     /** Fails with {@code artifact-not-found} if the artifact is hidden from the caller. */
@@ -96,11 +85,11 @@ public class ReadAccess {
         return audience;
     }
 
-    /** Those of the members that the audience admits. */
+    /** Those of the members that the audience includes. */
     public Set<PeerName> readersAmong(Collection<PeerName> members, Audience audience) {
         if (!audience.isPrivate()) return Set.copyOf(members);
         return peers.findAll(members).values().stream()
-                .filter(audience::admits)
+                .filter(audience::includes)
                 .map(PeerInfo::name)
                 .collect(Collectors.toSet());
     }

@@ -22,7 +22,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param member the owner's {@link Membership}
  * @param salt random; tells this artifact's data from that of an earlier or later owner of the name
  * @param epoch holders refuse grants of a lower epoch
- * @param earlierEpochs newest first; lets a publisher notice that a restore has lost an epoch. Trackers before 0.4.0 drop it.
+ * @param earlierEpochs newest first, and null in a new list; lets a publisher notice that a restore has lost an epoch
  * @param confirmedEpoch the epoch that the last confirmation started
  */
 @Document(ReadersStore.READERS)

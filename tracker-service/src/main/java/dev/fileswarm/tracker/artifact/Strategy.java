@@ -88,7 +88,7 @@ public record Strategy(
         return attributes;
     }
 
-    /** Agents before 0.3.0 notice a halt only if the move has canaries. The batches of a rollback never halt. */
+    /** A move that can halt must have canaries. The batches of a rollback never halt. */
     private boolean lacksCanary() {
         return canary == null && (canaryGroup != null || soakSeconds != null || pause || stopsAtAnyFailure());
     }

@@ -41,7 +41,7 @@ class SuccessionController {
             summary = "List what a new key would take over",
             description =
                     "Needs an invitation that replaces a key, and does not use it up. Its secret also serves as a token"
-                            + " for reading that owner's artifacts, rollouts and successions. Feature `successions`.")
+                            + " for reading that owner's artifacts, rollouts and successions.")
     @SecurityRequirements
     @Fails({
         ErrorCode.JOIN_SECRET_WRONG,
@@ -81,7 +81,7 @@ class SuccessionController {
     @Operation(
             operationId = "listSuccessions",
             summary = "List the changes of a member's key",
-            description = "Oldest first, in one page. Feature `successions`.")
+            description = "Oldest first, in one page.")
     @Fails(ErrorCode.UNKNOWN_PEER)
     @GetMapping("/peers/{name}/successions")
     Page<SuccessionView> list(@PathVariable PeerName name, Caller caller) {

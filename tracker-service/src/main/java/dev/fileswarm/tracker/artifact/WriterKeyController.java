@@ -29,7 +29,7 @@ class WriterKeyController {
             summary = "Prove a writer key",
             description =
                     "Until it signs out, the caller is a writer of every artifact whose list of writers has this key."
-                            + " docs/internals/artifacts.md specifies the signature. Feature `writer-keys`.")
+                            + " docs/internals/artifacts.md specifies the signature.")
     @Fails({ErrorCode.NOT_ALLOWED, ErrorCode.NO_KEY, ErrorCode.BAD_SIGNATURE, ErrorCode.UNKNOWN_PEER})
     @PutMapping("/api/v1/sessions/current/writer-key")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -80,7 +80,7 @@ class WritersController {
             operationId = "disableWriter",
             summary = "Disable a writer",
             description = "For operators. The writer's keys lose their rights to this artifact, also in later lists."
-                    + " Their earlier records stay valid. Feature `successions`.")
+                    + " Their earlier records stay valid.")
     @Fails({ErrorCode.VALIDATION_FAILED, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER, ErrorCode.WRITER_NOT_FOUND})
     @PutMapping("/{writer}/disabled")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -32,8 +32,6 @@ final class SearchTerms {
     private static final int MAX_COMPOUND_WORDS = 4;
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}\\p{M}]*");
-    private static final Pattern UNFOLDED_WORD = Pattern.compile("[\\p{L}\\p{N}]+");
-
     /** A dash, an underscore, an apostrophe, a dot that does not start the extension, or a space before a number. */
     private static final Pattern JOINER = Pattern.compile("[\\p{Pd}_'’]|\\.(?!\\p{L}\\p{Alnum}*$)| (?=\\d)");
 
@@ -52,14 +50,8 @@ final class SearchTerms {
     /** Returns the terms to store for a name. */
     static List<String> ofName(String name) {
         Set<String> terms = new LinkedHashSet<>();
-        String composed = name;
-        if (!isAscii(name)) {
-            composed = Normalizer.normalize(name, Normalizer.Form.NFKC);
-            // Older trackers on the same store look for unfolded words.
-            UNFOLDED_WORD.matcher(composed.toLowerCase(Locale.ROOT)).results().forEach(word -> terms.add(word.group()));
-        }
         addTerms(name, 1, terms);
-        addParts(composed, terms);
+        addParts(isAscii(name) ? name : Normalizer.normalize(name, Normalizer.Form.NFKC), terms);
         addCompounds(fold(name), terms);
         return List.copyOf(terms);
     }

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses the {@code q} parameter of a search by name. */
 @NullMarked
 public final class SearchWords {
-    public static final String EXTENSION =
-            "Only names with this extension, such as `c` or `tar.gz`, ignoring case. Feature `extension`.";
+    public static final String EXTENSION = "Only names with this extension, such as `c` or `tar.gz`, ignoring case.";
 
     private static final int MAX_WORDS = 16;
 

@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/events")
 class EventController {
-    /** A preference (RFC 7240) instead of a parameter, because earlier trackers refuse unknown parameters. */
+    /** A preference in the sense of RFC 7240. */
     private static final String NARROW_PRESENCE = "narrow-presence";
 
     private final Feed feed;

@@ -16,7 +16,6 @@ final class FeedCodec {
     private static final String OTHER = "other";
     private static final String NAMES = "names";
     private static final String TAG = "tag";
-    private static final String DIALERS = "dialers";
 
     private FeedCodec() {}
 
@@ -39,14 +38,10 @@ final class FeedCodec {
             case FeedEvent.Introduction introduction ->
                 document("introduction", introduction.to())
                         .append(OTHER, introduction.from().value());
-            // Stored as mail without receivers. For an unknown kind, an earlier tracker
-            // of the same store would make all its clients resynchronize.
             case FeedEvent.DialBack request ->
-                document("mail", request.name())
-                        .append("message", "")
-                        .append(NAMES, List.of())
+                document("dial-back", request.name())
                         .append(
-                                DIALERS,
+                                NAMES,
                                 request.dialers().stream().map(PeerName::value).toList());
             case FeedEvent.Sight sight ->
                 document("sight", sight.name()).append(OTHER, sight.reader().value());
@@ -66,15 +61,8 @@ final class FeedCodec {
         };
     }
 
-    /** What a newer tracker tells and this one does not know is as if it were lost. */
+    /** An event of an unknown kind counts as lost. */
     static FeedEvent decode(Document event) {
-        if (event.containsKey(DIALERS)) {
-            return new FeedEvent.DialBack(
-                    name(event),
-                    event.getList(DIALERS, String.class).stream()
-                            .map(PeerName::new)
-                            .toList());
-        }
         return switch (event.getString(KIND)) {
             case "online" ->
                 new FeedEvent.Presence(name(event), true, event.getDate("at").toInstant());
@@ -84,21 +72,12 @@ final class FeedCodec {
                 new FeedEvent.Offers(event.getList("keys", Document.class).stream()
                         .map(FeedCodec::decodeKey)
                         .toList());
-            case "mail" ->
-                new FeedEvent.Mail(
-                        event.getString("message"),
-                        event.getList(NAMES, String.class).stream()
-                                .map(PeerName::new)
-                                .toList());
+            case "mail" -> new FeedEvent.Mail(event.getString("message"), names(event));
             case "introduction" -> new FeedEvent.Introduction(name(event), other(event));
+            case "dial-back" -> new FeedEvent.DialBack(name(event), names(event));
             case "sight" -> new FeedEvent.Sight(name(event), other(event));
             case "signed-out" -> new FeedEvent.SignedOut(name(event), event.getString("session"));
-            case "assigned" ->
-                new FeedEvent.Assigned(
-                        TagId.parse(event.getString(TAG)),
-                        event.getList(NAMES, String.class, List.of()).stream()
-                                .map(PeerName::new)
-                                .toList());
+            case "assigned" -> new FeedEvent.Assigned(TagId.parse(event.getString(TAG)), names(event));
             case "progressed" -> new FeedEvent.Progressed(TagId.parse(event.getString(TAG)));
             case "readers" -> new FeedEvent.Readers(ArtifactIds.of(name(event), event.getString(OTHER)));
             default -> new FeedEvent.Lost();
@@ -122,6 +101,12 @@ final class FeedCodec {
 
     private static PeerName name(Document event) {
         return new PeerName(event.getString(NAME));
+    }
+
+    private static List<PeerName> names(Document event) {
+        return event.getList(NAMES, String.class, List.of()).stream()
+                .map(PeerName::new)
+                .toList();
     }
 
     private static PeerName other(Document event) {

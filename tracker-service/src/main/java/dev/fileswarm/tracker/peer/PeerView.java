@@ -24,7 +24,7 @@ public record PeerView(
 
         @Schema(
                 description =
-                        "The version reported at the last sign-in. Absent for anonymous callers, and for agents before 0.3.0.")
+                        "The version reported at the last sign-in. Absent for anonymous callers, and if none was reported.")
         String agentVersion,
 
         @Schema(description = "True for a member that vanishes when it stops; otherwise absent.")

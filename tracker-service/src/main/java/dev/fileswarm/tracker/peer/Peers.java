@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer;
 
+import dev.fileswarm.protocol.Releases;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.peer.address.CallerHost;
 import dev.fileswarm.tracker.peer.signing.Credentials;
@@ -133,6 +134,25 @@ public class Peers {
         if (!caller.signedIn()) throw ProblemException.notSignedIn();
         if (!caller.operator())
             throw new ProblemException(ErrorCode.NOT_ALLOWED, "This operation requires the operator token.");
+    }
+
+    /** Fails for an agent of a release that may no longer take part. Old agents show the detail as it is, so it must stand alone. */
+    public static void refuseOldAgent(PeerName name, String agentVersion) {
+        if (Releases.isTooOld(agentVersion))
+            throw new ProblemException(
+                    ErrorCode.AGENT_TOO_OLD,
+                    "The agent of '%s' is Fileswarm %s, but the tracker needs %s or later. Upgrade Fileswarm on that machine, and restart its agent."
+                            .formatted(name, agentVersion, Releases.OLDEST));
+    }
+
+    /** Fails if the caller last signed in with an old agent. Its session has then outlived an upgrade of the tracker. */
+    public void refuseOldAgent(Caller caller) {
+        PeerName name = nameOf(caller);
+        peers.recall(name)
+                .filter(peer -> Releases.isTooOld(peer.agentVersion()))
+                // The upgraded agent may have signed in at another tracker a moment ago.
+                .flatMap(_ -> peers.find(name))
+                .ifPresent(peer -> refuseOldAgent(name, peer.agentVersion()));
     }
 
     /** The caller as a peer; {@code unknown-peer} when the name was given up a moment ago. */

@@ -69,7 +69,7 @@ class Archives {
                     ErrorCode.NOT_ALLOWED,
                     "You do not archive " + artifact + ". Add it to the archives of your subscriptions first.");
         Optional<CurrentTag> readable = tags.ofArtifacts(List.of(artifact)).stream()
-                .filter(tag -> tag.audience().admits(peer))
+                .filter(tag -> tag.audience().includes(peer))
                 .findFirst();
         if (readable.isEmpty()) return;
         Upsert.run(() -> mongo.save(new Stored(id(member.text(), artifact), report.versions())));
@@ -93,7 +93,7 @@ class Archives {
             PeerInfo peer = known.get(set.peer());
             if (peer == null
                     || !Membership.of(peer).text().equals(set.member())
-                    || !audience.admits(peer)
+                    || !audience.includes(peer)
                     || sight.isHidden(peer)) continue;
             set.archiveOf(artifact)
                     .map(archive -> view(peer, archive, artifact))

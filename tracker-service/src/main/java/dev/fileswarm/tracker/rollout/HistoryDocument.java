@@ -15,7 +15,7 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
 /**
- * The recent moves of one tag. It is not part of {@link RolloutDocument}, which trackers of earlier releases overwrite.
+ * The recent moves of one tag.  They outlast the {@link RolloutDocument}, which each move replaces.
  *
  * @param id see {@link dev.fileswarm.tracker.artifact.TagId#key}
  * @param revision the number of updates; 0 until it is stored
@@ -138,7 +138,7 @@ record HistoryDocument(@Id String id, long revision, List<RecordedMove> moves) {
         return standing;
     }
 
-    /** Publishers before 0.5.0 mark only a rollback with a strategy. Any other returns to an earlier version and signs no {@code previous}. */
+    /** A rollback that was signed before 0.5.0 has no mark unless it had a strategy. It returns to an earlier version, and names no {@code previous}. */
     private static boolean isRollback(TagMove move, List<RecordedMove> all) {
         if (move.attributes().containsKey(MoveAttributes.ROLLBACK)) return true;
         return !move.attributes().containsKey(MoveAttributes.PREVIOUS)

@@ -58,9 +58,7 @@ record MoveView(
         @Schema(requiredMode = REQUIRED, description = "Whether the version has been removed since.")
         boolean removed,
 
-        @Schema(
-                description =
-                        "The subscribers that are unhealthy on the version, or were when it was superseded. Absent before version 0.5.0.")
+        @Schema(description = "The subscribers that are unhealthy on the version, or were when it was superseded.")
         int unhealthy,
 
         @Schema(description = "How long the canaries must be live and healthy.") @Nullable

@@ -41,7 +41,7 @@ final class RecordDocuments {
         return document;
     }
 
-    /** Ignores the fields that the record does not have, such as those of a later release. */
+    /** Ignores the fields that the record does not have. */
     static <R> R read(Class<R> type, Document document) {
         Shape shape = SHAPES.get(type);
         @Nullable Object[] arguments = new @Nullable Object[shape.components().size()];

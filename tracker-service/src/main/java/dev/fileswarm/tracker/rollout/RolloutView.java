@@ -146,9 +146,7 @@ public record RolloutView(
             @Schema(requiredMode = REQUIRED) int live,
             @Schema(requiredMode = REQUIRED) int failed,
 
-            @Schema(
-                    description =
-                            "Online subscribers in the state `live` that are unhealthy. `live` leaves them out. Absent before version 0.5.0.")
+            @Schema(description = "Online subscribers in the state `live` that are unhealthy. `live` leaves them out.")
             int unhealthy) {
 
         static Counts of(List<SubscriberView> all) {

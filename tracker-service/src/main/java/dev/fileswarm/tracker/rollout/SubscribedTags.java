@@ -75,7 +75,7 @@ class SubscribedTags {
                         : Map.of();
         return (member, tag) -> !tag.audience().isPrivate()
                 || Optional.ofNullable(known.get(member.name()))
-                        .filter(tag.audience()::admits)
+                        .filter(tag.audience()::includes)
                         .isPresent();
     }
 }

@@ -4,7 +4,6 @@ import dev.fileswarm.protocol.rollout.Attachments;
 import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.Report;
 import dev.fileswarm.protocol.rollout.State;
-import dev.fileswarm.tracker.artifact.Audience;
 import dev.fileswarm.tracker.artifact.Strategy;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.Sight;
@@ -17,11 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stored its last report about the tag; null if it has sent none
  * @param excused whether it may only be offline because the tracker was
- * @param needsUpgrade whether its agent is too old for the artifact, and so gets no assignment
  * @param attachable whether it vouches for a version only through the hooks that it reports
  */
-record Subscriber(
-        PeerInfo peer, @Nullable ReportDocument stored, boolean excused, boolean needsUpgrade, boolean attachable) {
+record Subscriber(PeerInfo peer, @Nullable ReportDocument stored, boolean excused, boolean attachable) {
     /** The name in lower case. */
     String key() {
         return peer.name().lowerCase();
@@ -32,13 +29,12 @@ record Subscriber(
      * an online subscriber check its files, so it counts as live only once it has said so again.
      */
     Report reportIn(RolloutDocument rollout) {
-        if (needsUpgrade && peer.online()) return inferred(rollout, State.FAILED, Audience.NEEDS_UPGRADE);
         Report report = lastReport();
-        if (report == null) return inferred(rollout, State.WAITING, null);
+        if (report == null) return waitingIn(rollout);
         boolean endsWithAttempt = report.state() == State.FAILED || (report.state() == State.LIVE && peer.online());
         boolean isOutdated =
                 report.counter() != rollout.counter() || (endsWithAttempt && report.attempt() != rollout.attempt());
-        return isOutdated ? inferred(rollout, State.WAITING, null) : report;
+        return isOutdated ? waitingIn(rollout) : report;
     }
 
     /** Null if it has sent none, or none since the tracker was restored. */
@@ -46,10 +42,10 @@ record Subscriber(
         return stored == null || stored.restored() ? null : stored.report();
     }
 
-    private Report inferred(RolloutDocument rollout, State state, @Nullable String reason) {
+    private Report waitingIn(RolloutDocument rollout) {
         Report last = lastReport();
         Long liveVersion = last == null ? null : last.liveVersion();
-        return Report.inferred(rollout.counter(), rollout.attempt(), state, liveVersion, reason);
+        return Report.inferred(rollout.counter(), rollout.attempt(), State.WAITING, liveVersion, null);
     }
 
     Participant participantIn(RolloutDocument rollout, Strategy strategy, long version) {
@@ -142,7 +138,6 @@ record Subscriber(
                 seen,
                 stored == null || stored.updatedAt().isAfter(seen.lastSeenAt()) ? null : stored,
                 excused,
-                needsUpgrade,
                 attachable);
     }
 }

@@ -65,7 +65,6 @@ record SubscriberView(
         @Nullable StepProgress step,
         @Nullable Attachments attachments,
         @Nullable Health health) {
-    /** Publishers before 0.4.0 show only this of {@code noEligibleCanary}. */
     private static final String NO_CANARY = "waits for a canary with a hook";
 
     static SubscriberView of(
@@ -104,10 +103,9 @@ record SubscriberView(
                 subscriber.health());
     }
 
-    /** Publishers before 0.5.0 show only this of a subscriber's health. */
     private static @Nullable String remarkOn(Participant one, RolloutDocument rollout, boolean canary) {
         if (!one.is(State.LIVE)) return rollout.state().obstacleOf(one.name(), one.state());
-        if (!one.isLive()) return one.isUnhealthy() ? "its server is unhealthy" : "its server is starting";
+        if (!one.isLive()) return null; // its health says why
         if (rollout.haltedBy().contains(one.name())) return "was unhealthy, which halted the rollout";
         return canary && one.lacksConsumer() && rollout.soak() != null
                 ? "the soak waits for a program to attach"

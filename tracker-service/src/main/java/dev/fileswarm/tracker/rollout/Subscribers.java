@@ -49,7 +49,6 @@ class Subscribers {
                         peer,
                         reported.get(Membership.of(peer).text()),
                         !peer.online() && grace.excuses(peer.lastSeenAt(), now),
-                        audience.needsUpgradeOf(peer),
                         attachable.getOrDefault(Membership.of(peer).text(), false)))
                 .sorted(Comparator.comparing(Subscriber::key))
                 .toList();

@@ -21,7 +21,7 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param items each {@link Subscription#text}, sorted by key
  * @param keys each {@link Subscription#key}, sorted and indexed
  * @param owners the owners in lower case, indexed
- * @param archives the {@link Subscription#key} of each archive. Trackers before 0.4.0 ignore the field, and so count none as a subscriber.
+ * @param archives the {@link Subscription#key} of each archive
  * @param archivedOwners their owners in lower case, indexed
  * @param attachable those of the keys whose subscriptions are attachable, sorted
  */

@@ -15,7 +15,7 @@ record SubscriptionsRequest(
 
         @Schema(
                 description =
-                        "What the peer keeps copies of. An archive gets assignments, but is no subscriber of any rollout. Needs the feature `archives`.")
+                        "What the peer keeps copies of. An archive gets assignments, but is no subscriber of any rollout.")
         @Nullable
         List<@NotNull @Valid Archive> archives) {
     @Schema(name = "ArchiveRequest")
@@ -37,9 +37,7 @@ record SubscriptionsRequest(
 
             @NotNull String tag,
 
-            @Schema(
-                    description =
-                            "Whether the peer vouches for a version only through the hooks that it reports. Needs the feature `attachable`.")
+            @Schema(description = "Whether the peer vouches for a version only through the hooks that it reports.")
             @Nullable
             Boolean attachable) {
         Subscription subscription() {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Counts the writes to each collection. Only a tracker's own embedded store has one. A counter that trackers raised in a shared
- * database would miss the writes of earlier releases, and of a tracker that is killed before raising it.
+ * database would miss the writes of a tracker that is killed before raising it.
  */
 @NullMarked
 public interface ChangeCounter {

@@ -104,7 +104,7 @@ class NeighborController {
             description =
                     "The importers divide the chunks and fetch them from other sites; the rest of the site fetches"
                             + " from its neighbors. This tracker lists the caller for 30 seconds; repeat the request to stay"
-                            + " listed. Requires a key (`no-key`). Feature `sites`.")
+                            + " listed. Requires a key (`no-key`).")
     @Fails({ErrorCode.NO_KEY, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER, ErrorCode.NAME_INVALID})
     @PostMapping("/api/v1/contents/{content}/neighbors")
     NeighborsView join(

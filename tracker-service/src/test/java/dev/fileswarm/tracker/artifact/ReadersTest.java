@@ -37,8 +37,8 @@ class ReadersTest {
 
     @BeforeEach
     void register() {
-        ann = withVersion(TestPeer.unregistered(tracker().api(), TestPeer.freshName("Ann")));
-        ben = withVersion(TestPeer.unregistered(tracker().api(), TestPeer.freshName("ben")));
+        ann = registered(TestPeer.unregistered(tracker().api(), TestPeer.freshName("Ann")));
+        ben = registered(TestPeer.unregistered(tracker().api(), TestPeer.freshName("ben")));
         model = TestVersion.path(ann.name(), "model");
     }
 
@@ -50,7 +50,7 @@ class ReadersTest {
         TestVersion next = TestVersion.of(ann, "model", 2);
 
         assertThat(next.by(ben).publish().isProblem(403, "not-allowed").text("detail"))
-                .contains("upgrade");
+                .contains("lacks the salt");
         next.withAttributes(Map.of("private", "0".repeat(32))).publish().isProblem(403, "not-allowed");
         next.withAttributes(Map.of("private", salt)).publish().is(201);
 
@@ -105,7 +105,7 @@ class ReadersTest {
     void the_next_holder_of_a_readers_name_must_be_added_again() {
         setReaders(ben.name());
         ben.api().delete("/api/v1/peers/" + ben.name()).is(204);
-        TestPeer successor = withVersion(ben.withOtherKey());
+        TestPeer successor = registered(ben.withOtherKey());
 
         assertThat(setReaders(ben.name()).at("/readers/0/stale")).isEqualTo("true");
         successor.api().post(model + "/grants", null).isProblem(404, "readers-not-found");
@@ -119,7 +119,7 @@ class ReadersTest {
         setReaders();
         String scope = grantOf(ann).get(1);
         ann.api().delete("/api/v1/peers/" + ann.name()).is(204);
-        ann = withVersion(ann.withOtherKey());
+        ann = registered(ann.withOtherKey());
 
         ann.api().post(model + "/grants", null).isProblem(404, "readers-not-found");
         setReaders();
@@ -192,8 +192,8 @@ class ReadersTest {
                 .text("readersVersion");
     }
 
-    private static TestPeer withVersion(TestPeer peer) {
-        peer.registerAsVersion("0.3.0").is(201);
+    private static TestPeer registered(TestPeer peer) {
+        peer.register(42_000, 42_001).is(201);
         return peer;
     }
 

@@ -355,7 +355,7 @@ class SuccessionsTest {
 
     private TestPeer member(String name) {
         TestPeer peer = TestPeer.unregistered(tracker.api(), TestPeer.freshName(name));
-        peer.registerAsVersion("0.5.0").is(201);
+        peer.register(42_000, 42_001).is(201);
         return peer;
     }
 
@@ -419,7 +419,7 @@ class SuccessionsTest {
 
     private void replace() {
         post(request()).is(200);
-        next.registerAsVersion("0.5.0").is(200);
+        next.register(42_000, 42_001).is(200);
     }
 
     private void makePrivate() {

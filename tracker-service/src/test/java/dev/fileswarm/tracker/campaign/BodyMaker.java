@@ -51,11 +51,9 @@ final class BodyMaker {
     }
 
     private Map<String, Object> signed(TestPeer caller, String purpose) {
-        Map<String, Object> request = purpose.equals("register")
+        return purpose.equals("register")
                 ? caller.registration(caller.challenge("register"), 42_000, 0)
                 : caller.signIn("sign-in", caller.challenge("sign-in"), 42_000, 0);
-        request.put("agentVersion", "0.3.0"); // or the caller would lose its private artifact
-        return request;
     }
 
     private static Map<String, Object> firstSignature(TestPeer caller) {

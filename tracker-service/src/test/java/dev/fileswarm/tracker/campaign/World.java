@@ -98,7 +98,7 @@ final class World {
     /** No request names this peer yet, so none can ban it while it is being set up. */
     private TestPeer registerUnnamed() {
         TestPeer peer = TestPeer.unregistered(tracker.api(), "Peer-" + made.getAndIncrement());
-        peer.registerAsVersion("0.3.0").is(201);
+        peer.register(42_000, 42_001).is(201);
         return peer;
     }
 

@@ -95,11 +95,6 @@ class SearchTermsTest {
     }
 
     @Test
-    void a_name_keeps_the_terms_that_older_trackers_look_for() {
-        assertThat(SearchTerms.ofName("Crème 销售.TXT")).contains("crème", "销售", "txt");
-    }
-
-    @Test
     void a_name_that_changes_case_often_has_few_terms() {
         assertThat(SearchTerms.ofName("xY".repeat(127))).hasSizeLessThan(30);
     }

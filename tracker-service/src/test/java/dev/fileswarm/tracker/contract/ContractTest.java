@@ -1,11 +1,11 @@
 package dev.fileswarm.tracker.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestTracker;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -24,12 +24,11 @@ class ContractTest {
             Files.createDirectories(COMMITTED.getParent());
             Files.writeString(COMMITTED, emitted);
         }
-        String committed = Files.exists(COMMITTED) ? Files.readString(COMMITTED) : "";
-        if (!committed.equals(emitted))
-            fail(
-                    "%s is not what the tracker emits. If the change is meant, write it with%n%n"
-                            + "    mvn -pl tracker-service test -Dtest=ContractTest -Dcontract=write%n%n%s",
-                    COMMITTED, LineDiff.between(committed, emitted));
+        assertThat(COMMITTED)
+                .as(
+                        "If the change is meant, write it with: mvn -pl tracker-service test -Dtest=ContractTest -Dcontract=write")
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(emitted);
     }
 
     @Test
@@ -49,11 +48,5 @@ class ContractTest {
                 .isEqualTo(api.get("/openapi").json());
         assertThat(api.get("/v3/api-docs.yaml").is(200).response().body())
                 .isEqualTo(api.get("/openapi.yaml").response().body());
-    }
-
-    @Test
-    void the_difference_between_two_texts_is_shown_line_by_line() {
-        assertThat(LineDiff.between("a\nb\nc\nd\ne\nf\ng\n", "a\nb\nc\nd\nE\nf\ng\n"))
-                .isEqualTo("  ...\n  c\n  d\n- e\n+ E\n  f\n  g\n");
     }
 }

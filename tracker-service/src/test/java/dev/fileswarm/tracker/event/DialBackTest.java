@@ -10,7 +10,6 @@ import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
 import java.util.List;
 import java.util.Map;
-import org.bson.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,11 +108,9 @@ class DialBackTest {
     }
 
     @Test
-    void an_earlier_tracker_reads_the_request_as_mail_for_nobody() {
-        Document stored =
-                FeedCodec.encode(new FeedEvent.DialBack(new PeerName("ben"), List.of(new PeerName("laptop"))));
-        stored.remove("dialers");
-        assertThat(FeedCodec.decode(stored)).isEqualTo(new FeedEvent.Mail("", List.of()));
+    void another_tracker_reads_the_request_from_the_feed() {
+        FeedEvent request = new FeedEvent.DialBack(new PeerName("ben"), List.of(new PeerName("laptop")));
+        assertThat(FeedCodec.decode(FeedCodec.encode(request))).isEqualTo(request);
     }
 
     private JsonNode addressesSeenBy(TestPeer viewer) {

@@ -21,9 +21,7 @@ class ArchivesTest extends RolloutFixture {
         assertThat(show(all(vault.api(), "/api/v1/assignments"), "move/name")).containsExactly("latest", "upload");
         assertThat(show(rollout.read().json(), "phase", "subscribers")).isEqualTo("canary 0");
         assertThat(archives()).containsExactly("- archived");
-        assertThat(stored(SubscriptionStore.SUBSCRIPTIONS, "keys", ann.name()))
-                .as("what an earlier tracker reads")
-                .isZero();
+        assertThat(stored(SubscriptionStore.SUBSCRIPTIONS, "keys", ann.name())).isZero();
     }
 
     @Test
@@ -37,7 +35,7 @@ class ArchivesTest extends RolloutFixture {
     }
 
     @Test
-    void the_subscriptions_of_a_downgraded_agent_end_its_archives() {
+    void subscriptions_without_archives_end_the_former_ones() {
         TestPeer vault = archive(body("owner", ann.name()));
         start(1, Map.of());
         report(vault).is(204);

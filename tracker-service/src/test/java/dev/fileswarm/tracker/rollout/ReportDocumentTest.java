@@ -8,7 +8,7 @@ import java.time.Instant;
 import org.bson.Document;
 import org.junit.jupiter.api.Test;
 
-/** Trackers of several releases share a store, so a report's document keeps the names and types of 0.5.0. */
+/** A change to the names or types in a report's document needs a migration. */
 class ReportDocumentTest {
     private static final Report SENT = Api.JSON.readValue("""
             {"owner": "Ann", "name": "model", "tag": "latest", "counter": 3, "attempt": 1, "state": "live", "liveVersion": 2,

@@ -474,7 +474,7 @@ public class PathSearchTest {
 
     private TestPeer member(String name) {
         TestPeer peer = TestPeer.unregistered(tracker().api(), TestPeer.freshName(name));
-        peer.registerAsVersion("0.7.0").is(201);
+        peer.register(42_000, 42_001).is(201);
         return peer;
     }
 }

@@ -139,7 +139,6 @@ final class SimulatedTracker {
                                 ? null
                                 : new ReportDocument("", agent.name, agent.lastReport(), Instant.EPOCH),
                         false,
-                        false,
                         agent.isAttachable()))
                 .toList();
     }

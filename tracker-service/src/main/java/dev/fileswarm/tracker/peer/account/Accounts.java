@@ -9,6 +9,7 @@ import dev.fileswarm.tracker.limit.Limits;
 import dev.fileswarm.tracker.limit.Rate;
 import dev.fileswarm.tracker.peer.PeerDocument;
 import dev.fileswarm.tracker.peer.PeerStore;
+import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Presence;
 import dev.fileswarm.tracker.peer.address.CallerHost;
 import dev.fileswarm.tracker.peer.member.Admission;
@@ -62,6 +63,7 @@ class Accounts {
 
     Registered register(RegisterRequest request, CallerHost host, Caller caller) {
         PeerName name = new PeerName(request.name());
+        Peers.refuseOldAgent(name, request.agentVersion());
         count(name, host);
         try {
             return request.key() == null
@@ -74,6 +76,8 @@ class Accounts {
 
     SessionView signIn(SignInRequest request, CallerHost host) {
         PeerName name = new PeerName(request.name());
+        // Before counting, so that old agents do not use up the sign-ins of upgraded ones at the same address.
+        Peers.refuseOldAgent(name, request.agentVersion());
         count(name, host);
         PeerDocument peer = peers.find(name).orElseGet(() -> {
             bans.refuse(name, null); // a ban outlives the name

@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.peer.account;
 
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Purpose;
 import dev.fileswarm.tracker.peer.signing.Challenges;
@@ -50,7 +49,7 @@ class ChallengeController {
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             Instant expiresAt,
 
-            @ArraySchema(arraySchema = @Schema(description = TrackerController.FEATURES))
+            @ArraySchema(arraySchema = @Schema(description = TrackerController.ABOUT_FEATURES))
             List<String> features) {}
 
     @Operation(
@@ -65,7 +64,9 @@ class ChallengeController {
     @ResponseStatus(HttpStatus.CREATED)
     ChallengeView challenge(@Valid @RequestBody ChallengeRequest request) {
         Challenges.Challenge challenge = challenges.issue(request.purpose(), new PeerName(request.name()));
+        // An old agent reports its version only if `features` has "agent-version". Otherwise it would pass for a REST
+        // client.
         return new ChallengeView(
-                challenge.nonce(), cluster.trackerId(), challenge.expiresAt(), TrackerFeature.LISTED_NAMES);
+                challenge.nonce(), cluster.trackerId(), challenge.expiresAt(), TrackerController.FEATURES);
     }
 }

@@ -85,7 +85,7 @@ class ConnectivityController {
             description =
                     "Members that the tracker sees at your public address also get your local addresses. Unless a probe"
                             + " succeeds, you get a `dial-back` event when a downloader needs you. The report lasts until the next"
-                            + " sign-in. Feature `dial-back`.")
+                            + " sign-in.")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED, ErrorCode.TOO_MANY})
     @PutMapping("/api/v1/peers/{name}/connectivity")
     ConnectivityView report(

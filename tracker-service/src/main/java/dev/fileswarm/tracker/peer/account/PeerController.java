@@ -136,6 +136,7 @@ class PeerController {
         ErrorCode.INVITATION_REVOKED,
         ErrorCode.NAME_NOT_REUSABLE,
         ErrorCode.SUCCESSION_REQUIRED,
+        ErrorCode.AGENT_TOO_OLD,
         ErrorCode.BANNED
     })
     @ApiResponse(responseCode = "201", description = "Registered and signed in.")
@@ -214,7 +215,7 @@ class PeerController {
             description =
                     "Keeps the peer online for 30 seconds; send one every 10 seconds. An announcement also renews "
                             + "the lease.")
-    @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
+    @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED, ErrorCode.AGENT_TOO_OLD})
     @PostMapping("/{name}/heartbeat")
     HeartbeatAnswer heartbeat(
             @PathVariable PeerName name,
@@ -223,6 +224,7 @@ class PeerController {
             CallerHost host,
             CallerSession session) {
         requireOwn(name, caller);
+        peers.refuseOldAgent(caller);
         return peers.heartbeat(name, host, session);
     }
 

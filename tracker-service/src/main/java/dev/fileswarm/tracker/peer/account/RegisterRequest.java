@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer.account;
 
+import dev.fileswarm.protocol.Releases;
 import dev.fileswarm.tracker.peer.address.PeerPort;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
@@ -34,7 +35,10 @@ record RegisterRequest(
         String joinSecret,
 
         @Pattern(regexp = "[!-~]{1,64}", message = "must be 1 to 64 printable ASCII characters without spaces")
-        @Schema(description = "The agent's version, for the peer's record. Feature `agent-version`.", example = "0.3.0")
+        @Schema(
+                description =
+                        "The Fileswarm release of an agent, which must not be below the tracker's `minVersion`. Other clients leave it out.",
+                example = Releases.OLDEST)
         String agentVersion) {
     int tcp() {
         return tcpPort == null ? 0 : tcpPort;

@@ -47,6 +47,7 @@ class SessionController {
         ErrorCode.CHALLENGE_EXPIRED,
         ErrorCode.CHALLENGE_USED,
         ErrorCode.BAD_SIGNATURE,
+        ErrorCode.AGENT_TOO_OLD,
         ErrorCode.BANNED
     })
     @PostMapping

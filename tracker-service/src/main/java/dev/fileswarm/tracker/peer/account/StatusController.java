@@ -49,8 +49,7 @@ class StatusController {
     @Operation(
             operationId = "reportStatus",
             summary = "Report your site and free disk space",
-            description =
-                    "Replaces the previous report. Only operators see it, except for the site. Feature `members`.")
+            description = "Replaces the previous report. Only operators see it, except for the site.")
     @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
     @PutMapping("/api/v1/peers/{name}/status")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.peer.account;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.fileswarm.protocol.TrackerFeature;
+import dev.fileswarm.protocol.Releases;
 import dev.fileswarm.tracker.gateway.Gateway;
 import dev.fileswarm.tracker.peer.Presence;
 import dev.fileswarm.tracker.peer.address.AccessSettings;
@@ -25,12 +25,32 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/tracker")
 class TrackerController {
-    static final String FEATURES =
-            "The optional parts of the API that this tracker implements. Send a field that belongs to"
-                    + " a feature only if the feature is listed. Absent before version 0.3.0.";
+    static final String ABOUT_FEATURES =
+            "Names of parts of the API. Every tracker has all of them, and the list is constant.";
 
-    /** The oldest agent that understands this tracker. */
-    private static final String MIN_VERSION = "0.1.0";
+    static final List<String> FEATURES = List.of(
+            "writer-keys",
+            "agent-version",
+            "members",
+            "tag-moves",
+            "removed-versions",
+            "rollout-batches",
+            "highest-version",
+            "highest-counter",
+            "readers",
+            "confirm-readers",
+            "dial-back",
+            "sites",
+            "steps",
+            "archives",
+            "attachable",
+            "report-flags",
+            "health",
+            "soak",
+            "successions",
+            "listings",
+            "extension",
+            "listing-copies");
 
     private final Cluster cluster;
     private final AccessSettings access;
@@ -62,7 +82,9 @@ class TrackerController {
             @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
             String version,
 
-            @Schema(description = "The oldest supported agent version.", requiredMode = Schema.RequiredMode.REQUIRED)
+            @Schema(
+                    description = "The oldest agent version that the tracker admits.",
+                    requiredMode = Schema.RequiredMode.REQUIRED)
             String minVersion,
 
             @Schema(
@@ -83,7 +105,7 @@ class TrackerController {
                     requiredMode = Schema.RequiredMode.REQUIRED)
             String clusterKey,
 
-            @ArraySchema(arraySchema = @Schema(description = FEATURES))
+            @ArraySchema(arraySchema = @Schema(description = ABOUT_FEATURES))
             List<String> features,
 
             @Schema(
@@ -105,12 +127,12 @@ class TrackerController {
         return new TrackerView(
                 cluster.trackerId(),
                 version,
-                MIN_VERSION,
+                Releases.OLDEST,
                 access.open(),
                 clock.instant(),
                 Presence.LEASE.toSeconds(),
                 cluster.publicKey(),
-                TrackerFeature.LISTED_NAMES,
+                FEATURES,
                 gateway.url().orElse(null));
     }
 }

@@ -73,7 +73,7 @@ public class Admission {
         throw new ProblemException(
                 ErrorCode.SUCCESSION_REQUIRED,
                 "This invitation replaces the key of '" + replaced.name()
-                        + "', and admits no new member. Join with --former-key FILE or --lost-key, which need Fileswarm 0.5.0.");
+                        + "', and admits no new member. Join with --former-key FILE or --lost-key.");
     }
 
     /** Returns the usable invitation with this secret, and counts a wrong secret against the host. */

@@ -68,8 +68,7 @@ public class Bans implements StoreIndexes {
     }
 
     /**
-     * Bans a key for good, and frees its name for another key. The ban has a placeholder for a name, so that earlier
-     * releases can read it.
+     * Bans a key for good, and frees its name for another key. Bans are stored and listed by name, so this one gets a placeholder.
      */
     void retire(PeerName name, byte[] key) {
         String placeholder = RETIRED + "-"

@@ -49,7 +49,7 @@ class QuotaController {
     @Operation(
             operationId = "getQuotas",
             summary = "Read how much of your quotas you use",
-            description = "Covers offers, holdings, artifacts and versions. Earlier trackers answer `not-found`.")
+            description = "Covers offers, holdings, artifacts and versions.")
     @Fails({ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER})
     @GetMapping("/api/v1/sessions/current/quotas")
     View get(Caller caller) {

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Service;
 
 /**
  * The invitation in the tracker's own join link, which has no limits. Its secret stays in the cluster's document, where
- * the banner and earlier releases read it. Thread-safe.
+ * the banner reads it. Thread-safe.
  */
 @NullMarked
 @Service
@@ -52,15 +52,9 @@ public class StandingInvitation {
                 .map(_ -> secret);
     }
 
-    /** Also overwrites the stored secret, which a tracker of an earlier release would accept after a downgrade. */
-    public void revoke() {
-        revokeAll();
-        cluster.replaceJoinSecret();
-    }
-
     /** Revokes the invitation, and returns the secret of its successor. */
     public String replace() {
-        revokeAll();
+        revoke();
         String secret = cluster.replaceJoinSecret();
         audit.record(
                 AuditAction.INVITE,
@@ -69,7 +63,7 @@ public class StandingInvitation {
         return secret;
     }
 
-    private void revokeAll() {
+    public void revoke() {
         invitations.standing().stream()
                 .filter(invitation -> invitation.revokedAt() == null)
                 .forEach(invitation -> invitations.revoke(invitation.id()));

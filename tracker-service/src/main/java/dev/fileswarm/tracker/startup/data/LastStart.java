@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a data folder remembers of its tracker's last start. All is empty for a new folder, and for one of an earlier release.
+ * What a data folder remembers of its tracker's last start. All is empty until a start has been recorded there.
  *
  * @param tlsKey the fingerprint that agents have pinned
  * @param operatorTokenId the token's hash, by which it can be revoked after its file is gone

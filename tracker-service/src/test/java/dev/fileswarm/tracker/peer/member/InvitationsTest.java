@@ -151,7 +151,6 @@ class InvitationsTest {
         try (TestTracker restarted = tracker.another(Map.of())) {
             second.at(restarted.api()).redeem("last").isProblem(403, "invitation-revoked");
             assertThat(restarted.bean(StandingInvitation.class).secret()).isEmpty();
-            assertThat(restarted.bean(Cluster.class).joinSecret()).isNotIn(first.secret(), second.secret());
         }
         early.signIn(0, 0).is(201);
     }

@@ -70,7 +70,7 @@ class MembersTest {
         TestInvitation invitation =
                 TestInvitation.create(tracker, "uses", 3, "groups", List.of("rack"), "site", "oslo");
         signInWithVersion(invitation.join("rack-1"), "99.0.0");
-        signInWithVersion(invitation.join("rack-2"), "0.2.9");
+        invitation.join("rack-2").recordVersion(tracker, "0.9.0");
         invitation
                 .join("rack-3")
                 .api()
