@@ -237,7 +237,7 @@ public record HistoryRecorder(
         }
     }
 
-    /** A crash or an earlier release may have left the base unrecorded. Returns its number, or 0 if history cannot list it. */
+    /** The base may be unrecorded, as after a crash. Returns its number, or 0 if history cannot list it. */
     public long recordBase(ArtifactId artifact, Checkout base) {
         return base.version()
                 .filter(version -> record(artifact, version, base.isWhole(), base.indexFile()))

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /**
  * The versions that an update brings to a synced folder: the tag's own, and those in between.
  *
- * <p>A sync checks its deletions before it pushes, and signs that it has. A version from anywhere else, such as a push by hand of release
- * 0.8.0, has no such mark. The receivers then apply the same limits, until a person has confirmed a later version.
+ * <p>A sync checks its deletions before it pushes, and signs that it has. A version from anywhere else, such as a push by hand,
+ * may have no such mark. The receivers then apply the same limits, until a person has confirmed a later version.
  *
  * @param versions newest first; empty for a rollback
  */

@@ -179,7 +179,8 @@ final class SyncReceiver implements SyncedFolder.StateHolder {
         if (listed != tag.number()) conflicts = folder.listConflicts();
         listed = tag.number();
         if (!hasSwept)
-            LeftFile.deleteStagedFor(folder.settings().folder()); // of a version that an earlier agent was fetching
+            LeftFile.deleteStagedFor(
+                    folder.settings().folder()); // of a version that was being fetched before a restart
         hasSwept = true;
         // A deferred file may have been closed already.
         if (deferred.isEmpty() && !folder.readAncestry().orElse(ancestry).isAt(wanted))

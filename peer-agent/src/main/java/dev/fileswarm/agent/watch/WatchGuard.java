@@ -42,7 +42,7 @@ record WatchGuard(WatchParts parts, WatchRecord watch) {
                                     .and(toEnd));
     }
 
-    /** This also wakes an automounter, and accepts the Btrfs subvolumes that release 0.7.0 has recorded as mounts. */
+    /** This also wakes an automounter, and accepts the Btrfs subvolumes that an old record lists as mounts. */
     private static boolean hasOwnDevice(Path mount) {
         try {
             return FileStatus.of(mount).device()

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A watch as the home stores it.
  *
  * @param made the versions that the watch has pushed by itself, and not yet pruned
- * @param peak null in a record of release 0.7.0
+ * @param peak null in an old record, until the next push
  * @param sync null for a plain watch. In a sync, {@code last} describes the base, which another machine may have pushed
  */
 record WatchRecord(

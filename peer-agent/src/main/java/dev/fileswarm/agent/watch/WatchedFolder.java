@@ -95,7 +95,7 @@ final class WatchedFolder implements AutoCloseable {
         this.isScanOwed = !unfinished.isEmpty();
         this.receiver = new SyncReceiver(parts, timing, this::record, this::save, cache);
         this.upkeep = new SyncUpkeep(parts);
-        // A watch of release 0.7.0 scans once, which records its ignore files and mounts.
+        // A record without a peak also lacks its ignore files and mounts, which one scan records.
         this.fingerprint = record.peak() == null ? 0 : record.last().fingerprint();
     }
 

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.app.migration.HomeFormat;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.artifact.Grants;
 import dev.fileswarm.agent.artifact.WriterKey;
@@ -123,6 +124,7 @@ public final class Agent implements AgentService, AutoCloseable {
         boolean isComplete = false;
         try {
             opened.add(HomeLock.tryLock(settings.file(HomeFile.AGENT_LOCK)).orElseThrow(() -> inUse(settings)));
+            HomeFormat.migrate(settings.home());
             // A killed agent's address would seem to belong to this lock until the local API has started.
             Path staleAddress = settings.file(HomeFile.AGENT_ADDRESS);
             if (Files.isRegularFile(staleAddress)) Files.deleteIfExists(staleAddress);

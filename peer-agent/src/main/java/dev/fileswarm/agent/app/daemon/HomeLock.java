@@ -21,7 +21,7 @@ public final class HomeLock implements AutoCloseable {
     }
 
     /** The lock, unless another agent has it. */
-    static Optional<HomeLock> tryLock(Path file) throws IOException {
+    public static Optional<HomeLock> tryLock(Path file) throws IOException {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             FileLock lock = channel.tryLock();

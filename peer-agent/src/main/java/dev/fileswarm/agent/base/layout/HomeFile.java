@@ -7,6 +7,7 @@ import java.nio.file.Path;
  * docs/reference/settings.md describes them.
  */
 public enum HomeFile {
+    FORMAT("home-format"),
     KEY("key"),
     CONFIG("config.toml"),
     CONFIG_CHANGES("config-changes.json"),

@@ -6,13 +6,11 @@ import java.nio.file.Path;
 public enum StoreFile {
     CATALOGUE("catalogue.mv"),
     PUBLIC_TREES("trees"),
-    /** Earlier releases would serve these copies to every machine, and do not look here. */
     PRIVATE_TREES("private-trees"),
     WORKING_COPIES("working-copies"),
     /** The journals of updates that are replacing files. */
     DISPLACED("displaced"),
     WATCHES("watches"),
-    /** Earlier releases would run these watches one way, and do not look here. */
     SYNCS("syncs"),
     HISTORY("history"),
     LINKS("links"),

@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.cli.home;
 
+import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.daemon.KnownCluster;
+import dev.fileswarm.agent.app.migration.HomeFormat;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
@@ -11,6 +13,8 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +41,32 @@ public record Home(Path folder, Path shared) {
             throw CommandFailure.usage(
                     "--as \"" + Printable.escaped(as) + "\": " + e.getMessage(),
                     Advice.NONE.commandForOthers("--as bob COMMAND"));
+        }
+    }
+
+    /**
+     * Makes the home ready for a command: refuses one that a later release has written, and migrates an earlier release's store. If an agent
+     * has the lock or the disk refuses, the command sees the files as they are.
+     */
+    public Home open(Surroundings surroundings) {
+        try {
+            // Within the agent's process, trying the lock would release it.
+            if (HomeFormat.isOutdated(folder)
+                    && Files.exists(file(HomeFile.STORE))
+                    && !surroundings.program().isInAgent()) migrateIfFree();
+            return this;
+        } catch (AgentException e) {
+            throw CommandFailure.ofAgent(e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void migrateIfFree() throws AgentException {
+        try (HomeLock lock = HomeLock.tryLock(file(HomeFile.AGENT_LOCK)).orElse(null)) {
+            if (lock != null) HomeFormat.migrate(folder);
+        } catch (IOException e) {
+            // The start of an agent tries again, and reports it.
         }
     }
 

@@ -55,6 +55,11 @@ public final class Catalogue implements AutoCloseable {
         }
     }
 
+    /** Makes releases before 0.10.0 refuse the catalogue, as they do a new one. */
+    public void barEarlierReleases() {
+        change(true, CatalogueTables::barEarlierReleases);
+    }
+
     /** Keeps an entry in place of the path's former one, and its manifest. */
     public void share(SharedEntry entry, Manifest manifest) {
         change(false, open -> open.share(entry, manifest));

@@ -49,7 +49,7 @@ final class CatalogueCodec {
                     stamp,
                     Optional.of(from.readUTF()).filter(sha1 -> !sha1.isEmpty()),
                     from.readBoolean(),
-                    from.available() > 0 ? from.readLong() : 0); // former versions did not keep what is away
+                    from.available() > 0 ? from.readLong() : 0); // an old entry ends before this field
         });
     }
 

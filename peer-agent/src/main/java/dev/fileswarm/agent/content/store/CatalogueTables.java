@@ -2,6 +2,7 @@ package dev.fileswarm.agent.content.store;
 
 import dev.fileswarm.agent.base.model.Manifest;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.Manifests;
 import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
@@ -40,6 +41,12 @@ final class CatalogueTables {
     private static final int MIN_FILL_PERCENT = 50;
     private static final int MAX_COMPACTED_BYTES = 256 << 10;
 
+    /**
+     * An entry among the shared files whose key is no path. Releases before 0.10.0 read no format number, but quote this key and fail before
+     * they touch the store. Their other checks come too late, or advise the user to delete a file.
+     */
+    private static final String BAR = "data that needs Fileswarm 0.10.0 or later (upgrade this program)\0";
+
     private long syncs;
 
     private final MVStore store;
@@ -62,6 +69,7 @@ final class CatalogueTables {
 
     private CatalogueTables(MVStore store) {
         this.store = store;
+        boolean isNew = !store.hasMap("shared");
         this.shared = store.openMap("shared", bytesByText());
         this.manifests = store.openMap("manifests", bytesByText());
         this.downloads = store.openMap("downloads", bytesByText());
@@ -71,6 +79,19 @@ final class CatalogueTables {
                         .keyType(StringDataType.INSTANCE)
                         .valueType(StringDataType.INSTANCE));
         shared().forEach(entry -> sharers.merge(entry.content(), 1, Integer::sum));
+        if (isNew) {
+            barEarlierReleases();
+            store.commit();
+        }
+    }
+
+    Void barEarlierReleases() {
+        ContentId content = ContentId.parse("0".repeat(64) + "-1");
+        shared.put(
+                BAR,
+                CatalogueCodec.encode(
+                        new SharedEntry(Path.of("/"), "", content, new FileStamp(1, 0), Optional.empty(), false, 0)));
+        return null;
     }
 
     private static MVMap.Builder<String, byte[]> bytesByText() {
@@ -155,6 +176,7 @@ final class CatalogueTables {
 
     List<SharedEntry> shared() {
         return shared.entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(BAR))
                 .map(entry -> CatalogueCodec.decodeShared(entry.getKey(), entry.getValue()))
                 .toList();
     }

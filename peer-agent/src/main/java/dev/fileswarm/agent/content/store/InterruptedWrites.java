@@ -26,7 +26,8 @@ public final class InterruptedWrites {
     public static void deleteInHome(Path home) {
         delete(list(home).filter(OwnFiles::isOne));
         Path store = HomeFile.STORE.in(home);
-        Stream.of(StoreFile.WATCHES, StoreFile.HISTORY, StoreFile.LINKS).forEach(folder -> deleteIn(folder.in(store)));
+        Stream.of(StoreFile.WATCHES, StoreFile.SYNCS, StoreFile.HISTORY, StoreFile.LINKS)
+                .forEach(folder -> deleteIn(folder.in(store)));
         Stream.of(StoreFile.PUBLIC_TREES, StoreFile.PRIVATE_TREES, StoreFile.WORKING_COPIES)
                 .flatMap(parent -> list(parent.in(store)))
                 .forEach(InterruptedWrites::deleteIn);

@@ -12,7 +12,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and writes the JSON of state files and of the catalogue's values. Fields that a later release has added are ignored. */
+/** Reads and writes the JSON of state files and of the catalogue's values. Unknown fields are ignored. */
 @NullMarked
 public final class StoredJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -43,7 +43,7 @@ public final class StoredJson {
         return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
     }
 
-    /** Parses a value of the catalogue. A number or flag that an earlier release did not store is 0 or false. */
+    /** Parses a value of the catalogue. A missing number or flag is 0 or false. */
     public static <T> T parse(String text, Class<T> type) {
         return MAPPER.readValue(text, type);
     }

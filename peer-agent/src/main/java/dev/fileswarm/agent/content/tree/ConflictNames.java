@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * The names under which an update keeps the user's side of a conflict, such as {@code draft (conflict, ben).md}. Pushes leave those
- * out, in every release. A sync therefore names the copies that it publishes {@code draft (conflict from ben).md}.
+ * out. A sync therefore names the copies that it publishes {@code draft (conflict from ben).md}.
  */
 public final class ConflictNames {
     private static final String MARK = " (conflict, ";

@@ -32,7 +32,7 @@ final class JobStore {
     /** The number of finished jobs that are no longer listed. */
     private static final String DROPPED_KEY = "downloads-dropped";
 
-    /** A whole {@link PrivateEntry}. Earlier releases would serve the partial data of an ordinary entry to every machine. */
+    /** A whole {@link PrivateEntry}. An ordinary entry whose request is unreadable counts as public, and its partial data is served. */
     private static final String PRIVATE_KEY = "download-private/";
 
     private final Catalogue catalogue;

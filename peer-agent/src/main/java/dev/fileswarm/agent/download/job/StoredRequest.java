@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link FetchRequest} in the format of the catalogue, which every release reads. The names are those of the JSON. */
+/** A {@link FetchRequest} in the format of the catalogue. The names are those of the JSON. */
 @NullMarked
 record StoredRequest(
         String content,

@@ -77,7 +77,7 @@ final class Pins {
         }
     }
 
-    /** The home's history also covers a folder of an earlier release, and the folder's record a version that has been removed. */
+    /** The home's history also covers a folder without signed records, and the folder's record a version that has been removed. */
     private Optional<ArtifactVersion> findKept(Subscription pin) throws AgentException, IOException {
         Reference reference = Reference.parse(pin.reference());
         long number = ((Reference.Version) reference.selector()).number();

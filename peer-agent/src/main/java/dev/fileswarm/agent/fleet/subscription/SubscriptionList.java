@@ -6,7 +6,6 @@ import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.StoredJson;
-import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.fleet.subscription.folder.KnownFolders;
 import dev.fileswarm.agent.fleet.subscription.folder.SubscribedFolder;
 import dev.fileswarm.agent.platform.names.PathNames;
@@ -41,21 +40,10 @@ import org.jspecify.annotations.Nullable;
 public record SubscriptionList(
         List<Subscription> configured, List<Subscription> supervised, List<Subscription> stored) {
 
-    private static final int FORMAT = 1;
+    /** Each lower format is a subset of this one. */
+    private static final int FORMAT = 5;
 
-    /** Releases before 0.4.0 refuse this format. They would ignore {@code attachable}, and delete versions that are in use. */
-    private static final int FORMAT_WITH_ATTACHABLE = 2;
-
-    /** Releases before 0.5.0 refuse this format, and so drop no check. Pins have a list of their own, or those would call the file damaged. */
-    private static final int FORMAT_WITH_PINS_OR_CHECKS = 3;
-
-    /** Releases before 0.6.0 refuse this format, and so drop no startup check. */
-    private static final int FORMAT_WITH_STARTUP_CHECKS = 4;
-
-    /** Releases before 0.7.0 refuse this format. They would download what the patterns leave out, and ignore a umask. */
-    private static final int FORMAT_WITH_PATTERNS = 5;
-
-    /** Releases before 0.4.0 ignore {@code archives}, and would follow one in {@code subscriptions} as a subscriber. */
+    /** Only an old file has the last two lists. No migration merges them, since a user may restore such a file at any time. */
     private record Contents(
             int format,
             List<Subscription> subscriptions,
@@ -65,31 +53,6 @@ public record SubscriptionList(
             subscriptions = List.copyOf(subscriptions);
             archives = archives == null ? List.of() : List.copyOf(archives);
             pins = pins == null ? List.of() : List.copyOf(pins);
-        }
-
-        static Contents of(List<Subscription> all) {
-            return new Contents(
-                    formatOf(all),
-                    all.stream()
-                            .filter(one -> !one.archive() && !one.pinsVersion())
-                            .toList(),
-                    all.stream().filter(Subscription::archive).toList(),
-                    all.stream().filter(Subscription::pinsVersion).toList());
-        }
-
-        /** The mode of {@code versions} protects one artifact under any release. A wildcard has yet to create its folders. */
-        private static boolean isProtectedOnlyByUmask(Subscription subscription) {
-            Umask umask = subscription.storage().umask();
-            return subscription.pattern().name() == null && umask != null && umask.hidesMoreThan(Umask.NONE);
-        }
-
-        private static int formatOf(List<Subscription> all) {
-            if (all.stream().anyMatch(one -> one.paths().hasPatterns() || isProtectedOnlyByUmask(one)))
-                return FORMAT_WITH_PATTERNS;
-            if (all.stream().anyMatch(one -> one.workload().hasStartupCheck())) return FORMAT_WITH_STARTUP_CHECKS;
-            if (all.stream().anyMatch(one -> one.pinsVersion() || one.workload().check() != null))
-                return FORMAT_WITH_PINS_OR_CHECKS;
-            return all.stream().anyMatch(Subscription::attachable) ? FORMAT_WITH_ATTACHABLE : FORMAT;
         }
     }
 
@@ -104,7 +67,7 @@ public record SubscriptionList(
         String problem;
         try {
             Contents contents = StoredJson.read(file, Contents.class);
-            if (contents.format() >= FORMAT && contents.format() <= FORMAT_WITH_PATTERNS)
+            if (contents.format() >= 1 && contents.format() <= FORMAT)
                 return new SubscriptionList(
                         configured,
                         supervised,
@@ -124,7 +87,9 @@ public record SubscriptionList(
     }
 
     void save(Path home) throws IOException {
-        DurableFiles.write(HomeFile.SUBSCRIPTIONS.in(home), StoredJson.indented(Contents.of(stored)));
+        DurableFiles.write(
+                HomeFile.SUBSCRIPTIONS.in(home),
+                StoredJson.indented(new Contents(FORMAT, stored, List.of(), List.of())));
     }
 
     /** The subscriptions in effect, by reference, as the agent follows them. */

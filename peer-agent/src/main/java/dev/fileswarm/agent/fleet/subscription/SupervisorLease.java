@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * supervised/ID/             one for each subscribed folder; locked by the command
  * supervised/ID/active.json  the subscription, written by the agent
- * supervised/ID/part.json    in its place if it has patterns, which an agent before 0.7.0 would ignore
  * supervised/ID/ended.json   the same, after it has ended
  * supervised/ID/current      the command's link to the version of its server
  * </pre>
@@ -36,7 +35,6 @@ public record SupervisorLease(Path path) {
 
     private static final Logger log = LoggerFactory.getLogger(SupervisorLease.class);
     private static final String ACTIVE = "active.json";
-    private static final String ACTIVE_PART = "part.json";
     private static final String ENDED = "ended.json";
 
     public static SupervisorLease of(Path home, Subscription subscription) {
@@ -71,9 +69,7 @@ public record SupervisorLease(Path path) {
     /** Records the subscription, and returns whether its commands differ from those of the last one. */
     boolean begin(Subscription next) throws IOException {
         Subscription last = read(active()).or(() -> read(path.resolve(ENDED))).orElse(null);
-        boolean isPart = next.paths().hasPatterns();
-        Files.deleteIfExists(path.resolve(isPart ? ACTIVE : ACTIVE_PART));
-        DurableFiles.write(path.resolve(isPart ? ACTIVE_PART : ACTIVE), StoredJson.line(next));
+        DurableFiles.write(active(), StoredJson.line(next));
         return last == null
                 || !Objects.equals(last.workload().onUpdate(), next.workload().onUpdate())
                 || !Objects.equals(last.workload().check(), next.workload().check())
@@ -85,7 +81,7 @@ public record SupervisorLease(Path path) {
     }
 
     private Path active() {
-        return Files.exists(path.resolve(ACTIVE)) ? path.resolve(ACTIVE) : path.resolve(ACTIVE_PART);
+        return path.resolve(ACTIVE);
     }
 
     private static Optional<Subscription> read(Path file) {

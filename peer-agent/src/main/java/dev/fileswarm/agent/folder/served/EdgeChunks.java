@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The chunks that the large files of a partial copy share with unselected files, each in a file that is named by its number. The copy's
- * record does not list them, so earlier releases ignore them. Their blocks are verified whenever they are read. Thread-safe.
+ * record does not list them. Their blocks are verified whenever they are read. Thread-safe.
  */
 record EdgeChunks(Path folder, ChunkLayout layout) {
     private static final Logger log = LoggerFactory.getLogger(EdgeChunks.class);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A folder normally serves only its latest push or download. Snapshots stay beside later versions, and so do the parts of one version
  * that were downloaded separately. A watch {@linkplain #retires retires} its earlier versions, which stay served from their caches.
  *
- * <p>The components are the format of {@code copy.json}, which earlier releases read too. A new one must be nullable.
+ * <p>The components are the format of {@code copy.json}. A new one is nullable, or needs a migration.
  *
  * @param cuts the content id of the cut list; null if this copy has none
  * @param path the absolute path that was pushed or downloaded to
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param followsLinks whether the paths of the tree lead through symbolic links
  * @param missingSinceMillis when the path was found missing, since 1970; 0 while it exists
  * @param scopeId null for a public version
- * @param push what the folder's working copy records; null for a download, and for a push of release 0.6.0 or earlier
+ * @param push what the folder's working copy records; null for a download, and in an old record
  * @param watched null unless the folder was watched when it was pushed
  */
 public record ServedCopy(

@@ -64,7 +64,7 @@ public record ServedCopyFolder(Path path) {
         }
     }
 
-    /** Durably records a copy whose version is about to be published. Earlier releases take such a folder for a leftover. */
+    /** Durably records a copy whose version is about to be published. */
     public void savePending(ServedCopy copy) throws IOException {
         DurableFiles.write(pendingFile(), StoredJson.text(copy));
     }
@@ -148,7 +148,7 @@ public record ServedCopyFolder(Path path) {
         return new TreeMetadata(path);
     }
 
-    /** The folder of the {@link PushCache}. Earlier releases ignore it, and delete it with the copy. */
+    /** The folder of the {@link PushCache}. */
     Path cache() {
         return path.resolve("cache");
     }
@@ -205,7 +205,7 @@ public record ServedCopyFolder(Path path) {
         }
     }
 
-    /** Links a patch into this folder, durably. Its id is written last, and earlier releases ignore all three files. */
+    /** Links a patch into this folder, durably. Its id is written last. */
     public void addPatch(PatchFile patch) throws IOException {
         ContentId content = patch.manifest().content();
         try {

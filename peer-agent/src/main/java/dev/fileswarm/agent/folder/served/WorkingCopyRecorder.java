@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the {@link WorkingCopies} in step with the served copies. A copy is served first and recorded second, so a start catches up with
- * those that a crash or an earlier release has left.
+ * those that have no working copy yet.
  */
 record WorkingCopyRecorder(WorkingCopies workingCopies) {
     private static final Logger log = LoggerFactory.getLogger(WorkingCopyRecorder.class);
@@ -75,7 +75,7 @@ record WorkingCopyRecorder(WorkingCopies workingCopies) {
         }
     }
 
-    /** An earlier release did not store the version's number, so the copy's own stands in for it until the next download. */
+    /** The note of a begun update lacks the version's number, so the copy's own stands in for it until the next download. */
     private void carryOverUpdate(SharedTree tree, Path indexCache) throws IOException {
         ServedCopy copy = tree.copy();
         String next = tree.folder().begunUpdate().orElse(null);

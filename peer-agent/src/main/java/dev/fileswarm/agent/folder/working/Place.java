@@ -38,7 +38,7 @@ record Place(String path, @Nullable String fileId) {
         return fileId != null && !fileId.endsWith(":" + FileInspector.UNKNOWN_BIRTH_TIME);
     }
 
-    /** Release 0.7.0 recorded the mtime where there is no time of birth. */
+    /** Where there is no time of birth, an old record has the mtime in its place. */
     boolean isSameFile(Place now) {
         if (fileId == null || now.fileId == null) return false;
         return now.hasBirthTime()

@@ -73,9 +73,9 @@ final class WorkingCopy {
         State {
             Objects.requireNonNull(place);
             Objects.requireNonNull(history);
-            leftOut = Objects.requireNonNullElse(leftOut, LeftOut.NONE); // release 0.7.0 has neither
+            leftOut = Objects.requireNonNullElse(leftOut, LeftOut.NONE); // an old record lacks these three
             updates = Objects.requireNonNullElse(updates, List.of());
-            conflicts = Objects.requireNonNullElse(conflicts, List.of()); // new in release 0.9.0
+            conflicts = Objects.requireNonNullElse(conflicts, List.of());
         }
 
         State with(FolderHistory newHistory, String newBase, @Nullable Begun newBegun) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param root the gateway's path that it opens, with everything below
  * @param tree null unless that is in an artifact
  * @param drop null unless it takes uploads
- * @param hasEnded whether its subject was removed. It then also has expired, which is what release 0.8.0 sees.
+ * @param hasEnded whether its subject was removed
  */
 public record GuestLinkRecord(
         String id,
@@ -107,8 +107,8 @@ public record GuestLinkRecord(
         return with(new Tree(version, old.tag(), old.path(), old.isPrivate(), old.isPinned()));
     }
 
-    GuestLinkRecord endedAt(Instant time) {
-        return new GuestLinkRecord(id, tokenHash, time, url, subject, root, tree, drop, /* hasEnded= */ true);
+    GuestLinkRecord ended() {
+        return new GuestLinkRecord(id, tokenHash, expires, url, subject, root, tree, drop, /* hasEnded= */ true);
     }
 
     private GuestLinkRecord with(Tree changed) {

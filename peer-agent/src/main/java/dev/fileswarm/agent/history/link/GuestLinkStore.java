@@ -85,7 +85,7 @@ public final class GuestLinkStore {
     /** Ends a link for good. A disk that has no room for the new record loses the old one instead. */
     synchronized void end(GuestLinkRecord link) {
         if (!isLive(link)) return;
-        GuestLinkRecord ended = link.endedAt(time.instant());
+        GuestLinkRecord ended = link.ended();
         links.put(keyOf(link.id()), ended);
         log.info("{} has ended, because {} was removed", link.name(), link.subject());
         try {

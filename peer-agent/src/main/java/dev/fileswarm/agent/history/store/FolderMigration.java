@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.history.store;
 
+import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.SteadyFile;
 import dev.fileswarm.agent.history.store.HistoryLog.Line;
@@ -8,6 +9,7 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,10 +26,9 @@ import org.slf4j.LoggerFactory;
  * Moves the history that release 0.8.0 has stored under lower-case names, where {@code Paper} and {@code paper} share a folder.
  *
  * <p>A folder with misplaced records is first renamed to {@code migrating-ID}. Its records are then added to their artifacts' folders,
- * unless those have them, and it is deleted last. A later run therefore completes an interrupted one, and also merges what 0.8.0 has
- * added after a downgrade. Not thread-safe.
+ * unless those have them, and it is deleted last. A later run therefore completes an interrupted one.
  */
-final class FolderMigration {
+public final class FolderMigration {
     private static final Logger log = LoggerFactory.getLogger(FolderMigration.class);
 
     private static final String WAITING_PREFIX = "migrating-";
@@ -37,38 +38,18 @@ final class FolderMigration {
 
     private final HistoryFolders folders;
 
-    FolderMigration(HistoryFolders folders) {
+    private FolderMigration(HistoryFolders folders) {
         this.folders = folders;
     }
 
-    /** A folder that cannot be migrated, as on a full disk, waits for the next run. */
-    void run() throws IOException {
+    public static void run(Path storeFolder) throws IOException {
+        HistoryFolders folders = new HistoryFolders(StoreFile.HISTORY.in(storeFolder), InstantSource.system());
         for (HistoryFolder folder : folders.all()) {
-            try {
-                if (isMisplaced(folder))
-                    DurableFiles.rename(folder.path(), folders.root().resolve(WAITING_PREFIX + UUID.randomUUID()));
-            } catch (IOException e) {
-                log.warn("cannot migrate {}: {}", folder.path(), e.toString());
-            }
+            if (isMisplaced(folder))
+                DurableFiles.rename(folder.path(), folders.root().resolve(WAITING_PREFIX + UUID.randomUUID()));
         }
-        for (HistoryFolder source : waiting()) {
-            try {
-                migrate(source);
-            } catch (IOException e) {
-                log.warn("the history in {} is unavailable until it can be migrated: {}", source.path(), e.toString());
-            }
-        }
-    }
-
-    /** Migrates the waiting folders that have records of an artifact. */
-    void finish(ArtifactId artifact) throws IOException {
-        for (HistoryFolder source : waiting()) {
-            if (artifactsIn(source).contains(artifact)) migrate(source);
-        }
-    }
-
-    private List<HistoryFolder> waiting() throws IOException {
-        return folders.list(name -> name.startsWith(WAITING_PREFIX));
+        for (HistoryFolder source : folders.list(name -> name.startsWith(WAITING_PREFIX)))
+            new FolderMigration(folders).migrate(source);
     }
 
     private static boolean isMisplaced(HistoryFolder folder) throws IOException {

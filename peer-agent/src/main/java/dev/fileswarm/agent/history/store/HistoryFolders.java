@@ -32,7 +32,6 @@ final class HistoryFolders {
         this.time = time;
     }
 
-    /** Release 0.8.0 uses the same folder for a plain name. It ignores the others, which have no plus sign. */
     static Path pathOf(Path root, ArtifactId artifact) {
         String name = artifact.name().value();
         return root.resolve(artifact.owner().lowerCase() + (isPlain(name) ? "+" + name : "=" + Digest.sha256(name)));

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * The records of one artifact, oldest first. Each is a line with a checksum, so damage costs only the lines that it touches. Immutable.
  *
  * @param artifact null if there is no record
- * @param modes by version; release 0.8.0 has recorded none
+ * @param modes by version; a version may have none
  */
 public record HistoryLog(
         @Nullable ArtifactId artifact, List<VersionStep> steps, List<KeptFile> files, Map<Long, Modes> modes) {
@@ -49,7 +49,7 @@ public record HistoryLog(
             @Nullable VersionStep step,
             @Nullable KeptFile file,
             @Nullable ModesLine modes) {
-        /** The signed fields of a step count, since release 0.8.0 may have changed its label. */
+        /** The signed fields of a step count, since an old log may have a namesake's label. */
         ArtifactId subject() {
             return step == null ? ArtifactId.parse(artifact) : step.version().artifact();
         }

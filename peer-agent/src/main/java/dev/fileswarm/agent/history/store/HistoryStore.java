@@ -69,7 +69,7 @@ public final class HistoryStore {
     @GuardedBy("this")
     private final HistoryBudget budget;
 
-    /** Deletes what a killed agent has left half done, and migrates what release 0.8.0 has stored. */
+    /** Deletes what a killed agent has left half done. */
     public HistoryStore(Path storeFolder, long budgetBytes, DiskRoom room, InstantSource time, Supplier<List<Pin>> pins)
             throws IOException {
         this.root = StoreFile.HISTORY.in(storeFolder);
@@ -80,7 +80,6 @@ public final class HistoryStore {
         this.folders = new HistoryFolders(root, time);
         this.budget = new HistoryBudget(folders, budgetBytes, time, clock, pins);
         Folders.deleteRecursively(root.resolve("scratch"));
-        new FolderMigration(folders).run();
     }
 
     public boolean isOn() {
@@ -226,10 +225,8 @@ public final class HistoryStore {
         }
     }
 
-    /** A migration that is still unfinished would bring the erased records back. */
     private synchronized HistoryFolder beginErasing(ArtifactId artifact) throws IOException {
         budget.forgetCount();
-        new FolderMigration(folders).finish(artifact);
         return folders.of(artifact);
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the one that its folder was at; 0 if that is unknown
  * @param timeMillis when it was superseded, since 1970
  * @param clockMillis the same by the {@link HistoryClock}
- * @param mode see {@link Modes}; null if it is unknown, as in the records of release 0.8.0
+ * @param mode see {@link Modes}; null if it is unknown
  */
 public record KeptFile(
         String path,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param force whether the result replaces what has that name
  * @param umask that of the command; null to leave permissions to the agent's own
  * @param conflictLabel the user's name in the files that a tree's update sets aside; null if a conflict fails
- * @param delete true to remove a folder's files that the version lacks; null otherwise, as in the requests of earlier releases
+ * @param delete true to remove a folder's files that the version lacks; null otherwise
  * @param automatic this machine's role if a sync has started the update; null if a person has
  */
 @NullMarked

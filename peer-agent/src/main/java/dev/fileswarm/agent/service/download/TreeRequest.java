@@ -67,7 +67,7 @@ public record TreeRequest(
      * Marks a copy whose files may be hard links.
      *
      * @param base the absolute path of the downloaded version whose unchanged files are linked; null for none
-     * @param policy absent in the stored downloads of earlier releases
+     * @param policy absent in an old stored download
      * @param spare the absolute path at which folders of pruned versions are kept for reuse; null for none
      */
     public record HardLinks(

@@ -15,7 +15,7 @@ import java.util.List;
  * @param host null where the tracker did not tell, because the reader is not signed in
  * @param port 0 where the owner listens on none, or the tracker did not tell
  * @param agentless see {@link Offer}
- * @param offeredAt null in the rows of earlier releases
+ * @param offeredAt null in an old cached row
  */
 public record FileRow(
         String name,
@@ -29,7 +29,7 @@ public record FileRow(
         Boolean agentless,
         Instant offeredAt) {
     public FileRow {
-        agentless = Boolean.TRUE.equals(agentless); // absent in the rows of earlier releases
+        agentless = Boolean.TRUE.equals(agentless); // absent in an old cached row
     }
 
     /** Drops the offers without an agent, unless there are no others. Such offers then cannot make a name ambiguous. */

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
 
 @Tag("slow")
 class PartialSubscriptionTest extends SubscriberFixture {
@@ -55,7 +54,6 @@ class PartialSubscriptionTest extends SubscriberFixture {
         ben().subscribe(part(APP, "name"));
         rollOut("one");
         rollOut("two");
-        assertThat(formats()).containsExactly(5, 2);
 
         apply(part(APP, "lib/"), 2);
         assertThat(files()).containsExactly("lib", "lib/code");
@@ -63,11 +61,9 @@ class PartialSubscriptionTest extends SubscriberFixture {
 
         apply(part(APP), 2);
         TestAgent.until("a complete copy", () -> copies() == 2);
-        assertThat(formats()).containsExactly(1, 2);
 
         apply(part(APP + ":v1"), 1);
         assertThat(files()).containsExactly("lib", "lib/code", "link", "name", "weights");
-        assertThat(formats()).containsExactly(3, 1);
     }
 
     @Test
@@ -163,13 +159,6 @@ class PartialSubscriptionTest extends SubscriberFixture {
                 .resolve(Reference.parse(APP))
                 .version()
                 .completeCopies();
-    }
-
-    /** Of the home's list, and of the folder's record. */
-    private List<Integer> formats() {
-        return Stream.of(storedSubscriptions(), new JsonMapper().readTree(into.resolve(".fileswarm/state.json")))
-                .map(stored -> stored.get("format").asInt())
-                .toList();
     }
 
     private List<String> files() throws Exception {

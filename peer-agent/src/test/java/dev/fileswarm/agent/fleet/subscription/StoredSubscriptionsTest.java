@@ -28,7 +28,7 @@ class StoredSubscriptionsTest {
     4 | ,"check":{"target":"ask","timeoutSeconds":8,"startup":"loaded"}
     5 | ,"include":["a/"],"exclude":["b"]
     """)
-    void each_format_is_written_as_it_was_read(int format, String fields) throws Exception {
+    void each_format_keeps_its_fields_when_it_is_written_again(int format, String fields) throws Exception {
         String stored = """
         {"format":%d,"subscriptions":[{"reference":"anna/app","folder":"/srv","keep":3,"maxBytes":9,
         "onUpdate":"reload","hookTimeoutSeconds":60,"outsideLinks":false%s}]}""".formatted(format, fields);
@@ -36,11 +36,11 @@ class StoredSubscriptionsTest {
 
         SubscriptionList.load(home, List.of()).save(home);
 
-        assertThat(file).content().isEqualToIgnoringWhitespace(stored);
+        assertThat(file).content().isEqualToIgnoringWhitespace(stored.replace("\"format\":" + format, "\"format\":5"));
     }
 
     @Test
-    void a_lease_with_patterns_is_hidden_from_earlier_agents() throws Exception {
+    void a_lease_has_its_last_subscription_until_it_ends() throws Exception {
         Subscription.Live whole = Subscription.of("anna/app", "/srv");
         Subscription part = whole.selecting(new PathSelection(List.of("a"), List.of()));
         SupervisorLease lease = SupervisorLease.of(home, part);
@@ -48,7 +48,6 @@ class StoredSubscriptionsTest {
         lease.begin(whole);
         lease.begin(part);
 
-        assertThat(lease.path().resolve("active.json")).doesNotExist();
         assertThat(SupervisorLease.activeIn(home)).containsExactly(part);
         lease.end();
         assertThat(SupervisorLease.activeIn(home)).isEmpty();

@@ -103,7 +103,7 @@ public final class Journal implements Closeable {
         return header.isSingleFile() ? target : PathNames.current().locate(target, expected.path());
     }
 
-    /** It is named like an unfinished download, so that no release publishes it. */
+    /** It is named like an unfinished download, so that no push publishes it. */
     static String hiddenName(Path journalFile) {
         return ".displaced." + journalFile.getFileName() + ".part";
     }

@@ -95,7 +95,7 @@ public final class Inventory {
         }
     }
 
-    /** Fetches the records that a folder of an earlier release lacks. A slow answer is left to the next check. */
+    /** Fetches the records that the folder lacks. A slow answer is left to the next check. */
     private void lookUp(List<Reference> versions) throws InterruptedException {
         if (versions.isEmpty() || (lookup != null && lookup.isAlive())) return;
         lookup = Thread.ofVirtual().name("look up records").start(() -> versions.forEach(this::resolve));

@@ -36,7 +36,7 @@ public final class KnownFolders {
     /** The folders of artifacts that existed before this home subscribed to them, so that its hook has not run there. */
     private final Set<Path> inherited = ConcurrentHashMap.newKeySet();
 
-    /** Release 0.2.0 did not record its folders. */
+    /** An old home has subscriptions, but no list of folders. No migration can write it, since the settings name some of them. */
     private final boolean hasUnrecordedFolders;
 
     /** Whether the settings rule out a missing disk. */

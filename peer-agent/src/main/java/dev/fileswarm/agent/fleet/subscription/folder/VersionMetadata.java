@@ -56,7 +56,6 @@ public record VersionMetadata(Path path) {
         }
     }
 
-    /** Earlier releases take the spare for the metadata of a version that is gone, and delete it. */
     static Spare spareIn(Path folder) {
         return new Spare(parentIn(folder).resolve("spare"));
     }
@@ -65,7 +64,7 @@ public record VersionMetadata(Path path) {
         return folder.resolve(SubscribedFolder.OWN_FOLDER, "metadata");
     }
 
-    /** Deletes the metadata of versions that are gone, as after an earlier release has pruned them. */
+    /** Deletes the metadata of versions that are gone. */
     static void deleteOrphans(SubscribedFolder folder, boolean keepsSpare) throws IOException {
         if (!Files.isDirectory(parentIn(folder.path()), LinkOption.NOFOLLOW_LINKS)) return;
         Set<Path> needed = folder.state().versions().stream()

@@ -99,7 +99,7 @@ public final class VersionStore {
         return subscription.archive() ? HardLinkPolicy.ALL : HardLinkPolicy.EXCEPT_ONNX;
     }
 
-    /** Replaces the forbidden hard links of an intact version, which an earlier release or other options have made, by copies. */
+    /** Replaces the forbidden hard links of an intact version, such as those that other options have made, by copies. */
     void breakForbiddenLinks(VersionFiles files) throws IOException {
         Predicate<String> isForbidden = hardLinkPolicy().forbiddenIn(files.index());
         try (Modes.Unlocked unlocked = new Modes.Unlocked()) {

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.fleet.subscription.state;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.EarlierWording;
 import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param live the version at which the last switch has ended; null for none
  * @param pending a switch that has begun and whose hook has not ended; null for none
  * @param judged in an attachable folder, the version of the last successful switch if a hook accepted it; otherwise null
- * @param agents null if a release before 0.5.0 has written the record
+ * @param agents null in an old record, which has one verdict for all agents
  * @param patterns what a version must have to go live; null for all of it
  */
 public record FolderRecord(
@@ -37,10 +36,8 @@ public record FolderRecord(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long judged,
         @Nullable Agents agents,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PathSelection patterns) {
-    public static final int FORMAT = 1;
-
-    /** Releases before 0.7.0 refuse this format. They would take a part for a damaged version. */
-    private static final int FORMAT_WITH_PARTS = 2;
+    /** Format 1 is the same without parts. */
+    private static final int FORMAT = 2;
 
     /**
      * What a folder has of a version.
@@ -154,7 +151,7 @@ public record FolderRecord(
      * @param settings a hash of the subscription's settings, since new ones deserve a new try
      * @param commands those that the reason names
      * @param fatal true if the version may have killed the agent; otherwise null
-     * @param agent the agent whose hook has failed; null for another failure, and before 0.5.0
+     * @param agent the agent whose hook has failed; null for another failure, and in an old record
      */
     public record Failure(
             long counter,
@@ -169,7 +166,7 @@ public record FolderRecord(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String agent) {
         public Failure {
-            if (commands == null) commands = EarlierWording.commandsIn(reason);
+            if (commands == null) commands = List.of();
         }
 
         public static Failure of(Goal goal, Setup setup, Advice reason) {
@@ -206,12 +203,11 @@ public record FolderRecord(
     public FolderRecord {
         Objects.requireNonNull(artifact);
         versions = List.copyOf(versions);
-        boolean hasParts = patterns != null || versions.stream().anyMatch(version -> version.part() != null);
-        if (isKnown(format)) format = hasParts ? FORMAT_WITH_PARTS : FORMAT;
+        if (isKnown(format)) format = FORMAT;
     }
 
     public static boolean isKnown(int format) {
-        return format == FORMAT || format == FORMAT_WITH_PARTS;
+        return format >= 1 && format <= FORMAT;
     }
 
     public static FolderRecord empty(ArtifactId artifact) {
@@ -338,7 +334,7 @@ public record FolderRecord(
         return next.withAgents(known -> known.restarting(setup));
     }
 
-    /** Earlier releases had one verdict for all agents, and recorded a failed revert only in the text of the reason. */
+    /** A record without agents has one verdict for all of them, and a failed revert only in the text of the reason. */
     private FolderRecord migrated(Setup setup) {
         if (agents != null) return this;
         boolean hasFailedRevert = failure != null && failure.reason().contains("\n" + Report.REVERT_MARKER);
