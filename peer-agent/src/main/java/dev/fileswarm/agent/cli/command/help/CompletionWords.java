@@ -17,6 +17,9 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** What may stand where in a command line, as the commands say of themselves; all of it sorted. */
 final class CompletionWords {
+    /** The labels of parameters that a file or folder may stand for, such as {@code REF|FILE}. */
+    private static final String PATH_LABEL = "(.*\\|)?(FILE|DIR|FOLDER|PATH|COMMAND)(\\|.*)?";
+
     /** Includes the actions, with names such as {@code admin/ban}. */
     private final Map<String, CommandSpec> commands = new TreeMap<>();
 
@@ -95,7 +98,7 @@ final class CompletionWords {
     Collection<String> withoutFiles() {
         return commands.entrySet().stream()
                 .filter(command -> command.getValue().positionalParameters().stream()
-                        .noneMatch(parameter -> parameter.paramLabel().matches("FILE.*|DIR|COMMAND")))
+                        .noneMatch(parameter -> parameter.paramLabel().matches(PATH_LABEL)))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -120,6 +120,13 @@ class CompletionCommandTest {
     }
 
     @Test
+    void bash_offers_files_where_a_path_is_wanted() throws Exception {
+        Path big = Files.createDirectory(folder.resolve("big"));
+        for (String command : List.of("offer", "push", "sync", "link", "unsubscribe"))
+            assertThat(bash(2, command, folder + "/bi").lines()).as(command).containsExactly(big.toString());
+    }
+
+    @Test
     void zsh_takes_the_script_and_knows_the_commands() throws Exception {
         String out = run("zsh", """
 
