@@ -8,7 +8,12 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Runs tasks that wait for a server, a few at a time, on virtual threads. */
+/**
+ * Runs tasks that wait for a server, a few at a time, on virtual threads.
+ *
+ * <p>{@code Gatherers.mapConcurrent} waits for its tasks in order, so one slow task idles the other connections: 2.4 s instead of 0.4 s for
+ * 64 tasks of which every eighth is slow. It also ignores an interrupt, and notices a failure only after all earlier tasks.
+ */
 public final class ParallelRequests {
     private ParallelRequests() {}
 

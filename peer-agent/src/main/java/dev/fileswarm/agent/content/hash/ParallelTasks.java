@@ -8,7 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a stream of tasks on every core, up to 32. Tasks are created on demand, so only the running ones are in memory. */
+/**
+ * Runs a stream of tasks on every core, up to 32. Tasks are created on demand, so only the running ones are in memory.
+ *
+ * <p>{@code Gatherers.mapConcurrent} would occupy the carriers of all virtual threads, as measured for {@link ParallelMap}. It also has no
+ * buffers for each thread, and interrupts tasks after a failure, which closes the file channels that they share.
+ */
 @NullMarked
 public final class ParallelTasks {
     /** A worker may keep a megabyte of buffers, and the heap does not grow with the number of cores. */

@@ -18,8 +18,11 @@ import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
 
 /**
- * The credentials of a profile. The SDK's provider would reach STS with a client of its own, which ignores the proxy and the authorities.
- * The files are read for each request, so that rotated keys need no restart. Thread-safe.
+ * The credentials of a profile. The files are read for each request, so that rotated keys need no restart. Thread-safe.
+ *
+ * <p>The SDK's {@code ProfileCredentialsProvider} (2.61) differs from the AWS command line in cases that {@code AwsConfigurationTest}
+ * requires. It reaches STS with a client of its own, which ignores {@code ca_bundle}. It prefers {@code credential_process} to the keys in
+ * {@code credentials}, gives those keys a session token from {@code config}, and refuses a profile that is its own {@code source_profile}.
  */
 final class ProfileCredentials implements AwsCredentialsProvider {
     private static final List<String> PROPERTIES = List.of(

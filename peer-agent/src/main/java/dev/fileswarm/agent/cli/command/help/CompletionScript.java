@@ -6,7 +6,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
-/** Writes what bash and zsh need to complete command lines. */
+/**
+ * Writes what bash and zsh need to complete command lines.
+ *
+ * <p>picocli 4.7's {@code AutoComplete} writes only a bash script, of 4,600 lines. zsh does not load it from {@code site-functions}, where
+ * the packages install completions, and sourcing it sets {@code COMPLETE_ALIASES} for the user's whole shell. It also takes an option's
+ * value for an action, as in {@code admin --data log ban}, which {@code CompletionCommandTest} checks.
+ */
 final class CompletionScript {
     /** Joins the words that are not options in {@code typed}. Bash makes three words of {@code --site=paris}. */
     private static final String READ_WORD = """
