@@ -55,10 +55,6 @@ final class ArtifactCalls {
     }
 
     AgentException explain(TrackerException failure, Reference reference) {
-        if (failure instanceof TrackerProblemException problem && problem.is(ProblemCode.NOT_FOUND)) {
-            return ErrorCode.ARTIFACTS_UNSUPPORTED.exception(
-                    "the tracker's release does not support artifacts", "ask its operator to upgrade it");
-        }
         if (failure instanceof TrackerProblemException problem
                 && problem.is(ProblemCode.ARTIFACT_NOT_FOUND)
                 && grants.isRevoked(reference)) {

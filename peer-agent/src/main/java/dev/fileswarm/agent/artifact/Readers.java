@@ -11,7 +11,6 @@ import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -73,7 +72,6 @@ public final class Readers implements ReadersService {
 
     @Override
     public Optional<ReaderList> checkReplace(Reference artifact, List<String> readers) throws AgentException {
-        TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
         return call(artifact, (owner, name) -> {
             // A writer may only repeat the list, so the request itself is the check.
             if (!owner.equals(self)) return Optional.of(tracker.artifacts().setReaders(owner, name, readers));
@@ -101,7 +99,6 @@ public final class Readers implements ReadersService {
 
     @Override
     public synchronized Optional<ReaderList> create(Reference artifact, List<String> readers) throws AgentException {
-        TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
         boolean isUsed = call(
                 artifact,
                 (owner, name) -> grants.isKnown(new Reference(owner, name, Reference.Tag.LATEST))
@@ -128,14 +125,13 @@ public final class Readers implements ReadersService {
         PeerName owner = Objects.requireNonNullElse(given.owner(), self);
         Reference reference = new Reference(owner, given.name(), Reference.Tag.LATEST);
         try {
-            ReaderList list = read(owner, given.name())
-                    .orElseThrow(() -> ErrorCode.READERS_NOT_FOUND.exception(
-                            reference + " has no readers to confirm",
-                            Advice.of("check the name, or add them: ")
-                                    .command("readers " + ShellWord.of(reference) + " add NAME")));
+            if (read(owner, given.name()).isEmpty())
+                throw ErrorCode.READERS_NOT_FOUND.exception(
+                        reference + " has no readers to confirm",
+                        Advice.of("check the name, or add them: ")
+                                .command("readers " + ShellWord.of(reference) + " add NAME"));
             if (owner.equals(self)) writers.resend(given.name());
-            if (tracker.supports(TrackerFeature.CONFIRM_READERS))
-                list = tracker.artifacts().confirmReaders(owner, given.name());
+            ReaderList list = tracker.artifacts().confirmReaders(owner, given.name());
             grants.history().accept(reference, list);
             grants.renew(reference);
             return list;
@@ -154,7 +150,6 @@ public final class Readers implements ReadersService {
     /** Synchronized, so that no change comes between the check and the write of {@link #create}. */
     private synchronized Change change(Reference artifact, Call<ReaderList> edit) throws AgentException {
         return call(artifact, (owner, name) -> {
-            TrackerProblems.requireFeature(tracker, TrackerFeature.READERS, "private artifacts");
             ReaderList former = read(owner, name).orElse(null);
             ReaderList list = edit.run(owner, name);
             try {
@@ -182,17 +177,13 @@ public final class Readers implements ReadersService {
                 () -> call.run(Objects.requireNonNullElse(artifact.owner(), self), artifact.name()));
     }
 
-    private AgentException unconfirmed(Reference artifact, List<String> gained) throws TrackerException {
+    private AgentException unconfirmed(Reference artifact, List<String> gained) {
         String repeat =
                 "repeat the bans and the removals of readers, group members and machines since the backup, then run: ";
         String confirm = "readers " + ShellWord.of(artifact.name()) + " confirm";
         Advice advice;
         if (self.equals(artifact.owner())) advice = Advice.of(repeat).command(confirm);
-        else if (tracker.supports(TrackerFeature.CONFIRM_READERS))
-            advice = Advice.of("ask " + artifact.owner() + " to " + repeat).commandForOthers(confirm);
-        else
-            advice = Advice.of("check the readers with " + artifact.owner() + ", then run: ")
-                    .command("readers " + ShellWord.of(artifact) + " confirm");
+        else advice = Advice.of("ask " + artifact.owner() + " to " + repeat).commandForOthers(confirm);
         return ErrorCode.READERS_UNCONFIRMED.exception(
                 "the tracker has lost changes to who may read " + artifact + ", as after a restore from a backup"
                         + (gained.isEmpty() ? "" : "; " + String.join(", ", gained) + " can read it again"),
@@ -202,6 +193,6 @@ public final class Readers implements ReadersService {
     private static AgentException listLost(Reference artifact) {
         return ErrorCode.READERS_NOT_FOUND.exception(
                 artifact + " was private, but the tracker has no readers for it, so this version would be public",
-                "the tracker may have been downgraded or restored from a backup; the owner can name the readers again with --readers");
+                "the tracker may have been restored from a backup; the owner can name the readers again with --readers");
     }
 }

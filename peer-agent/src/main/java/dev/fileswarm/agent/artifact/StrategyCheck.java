@@ -4,13 +4,11 @@ import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.Reference;
 
-/** Refuses a strategy that the cluster would ignore, or could not begin. Thread-safe. */
+/** Refuses a strategy that could not begin. Thread-safe. */
 final class StrategyCheck {
     private final TrackerClient tracker;
 
@@ -19,10 +17,7 @@ final class StrategyCheck {
     }
 
     void require(Strategy strategy, WriteAccess artifact, Reference.Tag tag) throws AgentException, TrackerException {
-        if (strategy.soakSeconds() > 0) TrackerProblems.requireFeature(tracker, TrackerFeature.SOAK, "--soak");
         String group = strategy.canaryGroup().orElse(null);
-        if (group == null && strategy.batch() == null && !strategy.pause()) return;
-        TrackerProblems.requireFeature(tracker, TrackerFeature.ROLLOUT_BATCHES, "--batch, --pause and --canary @GROUP");
         if (group != null && !tracker.rollouts().hasSubscriberIn(group, artifact.owner(), artifact.name(), tag)) {
             throw ErrorCode.NO_CANARIES.exception(
                     "no machine in @" + group + " subscribes to " + artifact.reference(tag),

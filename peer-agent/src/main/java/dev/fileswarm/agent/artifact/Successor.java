@@ -127,9 +127,6 @@ public final class Successor {
             throws IOException {
         SignedVersion target = Objects.requireNonNull(plan.target()).withOwnerKey(signer.key());
         if (undoesLostMove(tag, current, target) || !passes(verifier -> verifier.verify(tag, target))) return false;
-        // Earlier agents check a move and its version with one key.
-        if (!target.attributes().containsKey(SignedWriters.ATTRIBUTE))
-            tracker.replaceSignature(signatures.sign(target, signer));
         long minimum = Math.max(
                 tracker.sequence(owner, tag.name()).highestCounter() + 1,
                 tracker.signingTime(clock.now()).toEpochMilli());

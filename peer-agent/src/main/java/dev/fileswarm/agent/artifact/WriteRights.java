@@ -9,7 +9,6 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -45,17 +44,12 @@ final class WriteRights {
 
     /** Proves the key to the tracker, and signs with it from now on. */
     void use(WriterKey key) throws AgentException {
-        requireWriterKeySupport();
         try {
             tracker.artifacts().proveWriterKey(key.key(), signatures.prove(key, ownKey.key()));
             writerKey = key;
         } catch (TrackerException e) {
             throw TrackerProblems.of(e);
         }
-    }
-
-    void requireWriterKeySupport() throws AgentException {
-        TrackerProblems.requireFeature(tracker, TrackerFeature.WRITER_KEYS, "writer keys");
     }
 
     /** Prefers the member's own entry on the list to that of a writer key, as the tracker does. */

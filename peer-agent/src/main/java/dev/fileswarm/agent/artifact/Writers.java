@@ -53,7 +53,6 @@ public final class Writers {
 
     /** Lists a writer key under a name, which need not be a member's. It replaces any other key of that name. */
     public WriterChange addKey(Reference artifact, PeerName name, PeerKey key) throws AgentException, IOException {
-        rights.requireWriterKeySupport();
         return add(artifact, name, () -> key);
     }
 

@@ -9,7 +9,6 @@ import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
 import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.agent.tracker.presence.PresenceListener;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -33,7 +32,7 @@ public final class ConnectivityReporter implements PresenceListener {
     private static final int MAX_LOCAL_HOSTS = 4;
 
     enum State {
-        /** Not reported yet, or the tracker is too old. */
+        /** Not reported yet. */
         UNKNOWN,
         /** The first probe is running. */
         PROBING,
@@ -122,13 +121,11 @@ public final class ConnectivityReporter implements PresenceListener {
     private void report() throws TrackerException {
         Situation situation = situation();
         if (situation.listed().isEmpty()) return; // not signed in
-        if (tracker.supports(TrackerFeature.DIAL_BACK)) {
-            if (state == State.UNKNOWN) state = State.PROBING;
-            state = new MemberClient(tracker)
-                    .reportConnectivity(self, situation.localHosts(), port)
-                    .map(reachable -> reachable ? State.OPEN : State.CLOSED)
-                    .orElse(State.UNKNOWN);
-        }
+        if (state == State.UNKNOWN) state = State.PROBING;
+        state = new MemberClient(tracker)
+                .reportConnectivity(self, situation.localHosts(), port)
+                .map(reachable -> reachable ? State.OPEN : State.CLOSED)
+                .orElse(State.UNKNOWN);
         reported = situation;
         reportedNanos = clock.nanos();
     }

@@ -54,9 +54,9 @@ public final class Standing implements PresenceListener {
         return isOnline;
     }
 
-    /** Whether the tracker would not have this peer when it was last asked. */
+    /** Whether the tracker would not have this peer when it was last asked. A pending upgrade counts as an outage. */
     boolean isRefused() {
-        return refusal != null;
+        return refusal != null && !refusal.isPassing();
     }
 
     /** Returns the tracker's refusal of this peer, such as a ban, if that is why a call had no valid token. */
@@ -67,7 +67,7 @@ public final class Standing implements PresenceListener {
     /** Waits until the tracker has answered for the first time, or could not be reached. @return why it refuses, or null */
     public TrackerException awaitFirstAnswer(Duration longest) throws InterruptedException {
         firstAnswer.await(longest.toMillis(), TimeUnit.MILLISECONDS);
-        return refusal;
+        return isRefused() ? refusal : null;
     }
 
     @Override

@@ -117,7 +117,7 @@ public final class TrackerLookups implements LookupService {
     }
 
     @Override
-    public Optional<FoundPaths> paths(OfferFilter filter, int limit) throws AgentException, IOException {
+    public FoundPaths paths(OfferFilter filter, int limit) throws AgentException, IOException {
         return tracker.read(client -> new ListingClient(client).search(filter, limit));
     }
 

@@ -15,7 +15,6 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.listing.InvalidListingException;
 import dev.fileswarm.protocol.listing.ListedFile;
 import dev.fileswarm.protocol.listing.ListingFormat;
@@ -132,7 +131,7 @@ public final class ListingSender implements AutoCloseable {
                     new Missing(artifact.owner(), artifact.name(), tree.copy().tree()), tree);
         }
         refusals.keySet().retainAll(pushed.keySet());
-        if (pushed.isEmpty() || !tracker.supports(TrackerFeature.LISTINGS)) return;
+        if (pushed.isEmpty()) return;
         for (PeerName owner : pushed.keySet().stream().map(Missing::owner).collect(Collectors.toSet())) {
             for (Missing wanted : client.missing(owner)) {
                 SharedTree tree = pushed.get(wanted);
@@ -144,8 +143,7 @@ public final class ListingSender implements AutoCloseable {
     /** A watch's save that only edits files leaves the paths as they are, so a search can use the former listing for a while. */
     private boolean makeDoWithCopy(Missing wanted, SharedTree tree, Map<Missing, SharedTree> pushed)
             throws TrackerException {
-        if (tree.copy().watched() != ServedCopy.Watched.BY_WATCH || !tracker.supports(TrackerFeature.LISTING_COPIES))
-            return false;
+        if (tree.copy().watched() != ServedCopy.Watched.BY_WATCH) return false;
         SharedTree source =
                 pace.sourceFor(wanted, Instant.now()).map(pushed::get).orElse(null);
         if (source == null) return false;
@@ -184,13 +182,10 @@ public final class ListingSender implements AutoCloseable {
         }
     }
 
-    /** What is not found is a version that has just been removed, or the route at an earlier tracker of the cluster. */
+    /** What is not found is a version that has just been removed. */
     private static boolean isRefusal(TrackerProblemException problem) {
         return problem.isQuotaExceeded()
-                || !(problem.isPassing()
-                        || problem.isTokenEnded()
-                        || problem.is(ProblemCode.VERSION_NOT_FOUND)
-                        || problem.is(ProblemCode.NOT_FOUND));
+                || !(problem.isPassing() || problem.isTokenEnded() || problem.is(ProblemCode.VERSION_NOT_FOUND));
     }
 
     private void refused(Missing wanted, SharedTree tree, String why) {

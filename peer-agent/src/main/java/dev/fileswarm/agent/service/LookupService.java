@@ -40,11 +40,11 @@ public interface LookupService {
 
     Offers offers(OfferFilter filter, int limit) throws AgentException, IOException;
 
-    /** Searches inside pushed folders. Empty if the tracker is too old for that. */
-    Optional<FoundPaths> paths(OfferFilter filter, int limit) throws AgentException, IOException;
+    /** Searches inside pushed folders.  */
+    FoundPaths paths(OfferFilter filter, int limit) throws AgentException, IOException;
 
     /** Like {@link #paths}, with words as the only filter. */
-    default Optional<FoundPaths> searchPaths(String words, int limit) throws AgentException, IOException {
+    default FoundPaths searchPaths(String words, int limit) throws AgentException, IOException {
         return paths(OfferFilter.ofWords(words).withGlobAsExtension(), limit);
     }
 

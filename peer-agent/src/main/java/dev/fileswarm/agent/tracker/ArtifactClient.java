@@ -16,7 +16,6 @@ import dev.fileswarm.agent.tracker.http.Query;
 import dev.fileswarm.agent.tracker.http.Required;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -182,7 +181,7 @@ public final class ArtifactClient {
         return tracker.clock().signingTime(local);
     }
 
-    /** Covers {@link RemovedVersions#NUMBERS} numbers. Needs {@link TrackerFeature#REMOVED_VERSIONS}. */
+    /** Covers {@link RemovedVersions#NUMBERS} numbers. */
     public RemovedVersions removed(PeerName owner, ArtifactName name, long from) throws TrackerException {
         record Answer(long lastNumber, @Nullable RemovedVersions removed) {}
         Answer answer = tracker.get(
@@ -237,14 +236,6 @@ public final class ArtifactClient {
                 ExpectedBody.of(TAG));
     }
 
-    /** Replaces a stored version's signature with one by the owner's present key. Needs {@link TrackerFeature#SUCCESSIONS}. */
-    public void replaceSignature(SignedVersion version) throws TrackerException {
-        tracker.send(
-                "PUT",
-                new Query(path(version.owner(), version.name()) + "/versions/" + version.number() + "/signature"),
-                Map.of("signature", version.signature()));
-    }
-
     public void removeTag(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
         tracker.delete(
                 tagPath(owner, name, tag.name()).causing(onVersions(owner, name, "the tag was removed")),
@@ -295,7 +286,7 @@ public final class ArtifactClient {
                 Map.of("key", key.toString(), "signature", signature));
     }
 
-    /** Needs the operator token and {@link TrackerFeature#SUCCESSIONS}. */
+    /** Needs the operator token. */
     public void setWriterDisabled(PeerName owner, ArtifactName name, PeerName writer, boolean isDisabled)
             throws TrackerException {
         tracker.send(
@@ -322,7 +313,7 @@ public final class ArtifactClient {
         try {
             return Optional.of(tracker.get(new Query(path(owner, name) + "/readers"), Json.type(ReaderList.class)));
         } catch (TrackerProblemException e) {
-            if (e.is(ProblemCode.READERS_NOT_FOUND) || e.is(ProblemCode.NOT_FOUND)) return Optional.empty();
+            if (e.is(ProblemCode.READERS_NOT_FOUND)) return Optional.empty();
             throw e;
         }
     }

@@ -2,9 +2,8 @@ package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.tracker.http.Required;
 import java.time.Instant;
-import java.util.List;
 
-record Challenge(String nonce, String trackerId, Instant expiresAt, List<String> features) {
+record Challenge(String nonce, String trackerId, Instant expiresAt) {
     Challenge {
         Required.field("nonce", nonce);
         Required.field("trackerId", trackerId);

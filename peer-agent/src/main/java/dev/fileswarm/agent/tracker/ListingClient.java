@@ -7,7 +7,6 @@ import dev.fileswarm.agent.tracker.http.Query;
 import dev.fileswarm.agent.tracker.http.Required;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -15,11 +14,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import tools.jackson.databind.JavaType;
 
-/** Sends listings and searches them, at a tracker that has the feature {@code listings}. Thread-safe. Calls block, and are idempotent. */
+/** Sends listings and searches them. Thread-safe. Calls block, and are idempotent. */
 @NullMarked
 public final class ListingClient {
     private static final JavaType MISSING = Json.type(Page.class, Missing.class);
@@ -53,7 +51,7 @@ public final class ListingClient {
         put(wanted, "listing", Base64.getUrlEncoder().withoutPadding().encodeToString(packed));
     }
 
-    /** Needs the feature {@code listing-copies}. The listing stays among the missing ones. */
+    /** The listing stays among the missing ones. */
     public void putCopy(Missing wanted, String sourceTree) throws TrackerException {
         put(wanted, "copyOf", sourceTree);
     }
@@ -65,23 +63,20 @@ public final class ListingClient {
                 Map.of("tree", wanted.tree(), field, value));
     }
 
-    /** Returns the best matches, up to a limit. Empty if the tracker lacks the feature. */
-    public Optional<FoundPaths> search(OfferFilter filter, int limit) throws TrackerException {
-        if (!tracker.supports(TrackerFeature.LISTINGS)) return Optional.empty();
+    /** Returns the best matches, up to a limit.  */
+    public FoundPaths search(OfferFilter filter, int limit) throws TrackerException {
         List<FoundPaths.Item> items = new ArrayList<>();
         String after = null;
         int unsearched = 0;
         do {
-            Query query = tracker.filtered("/paths", filter)
+            Query query = TrackerClient.filtered("/paths", filter)
                     .with("after", after)
                     .with("limit", Math.min(Page.MAX_LIMIT, limit - items.size()));
             FoundPaths page = tracker.get(query, PATHS);
-            page.items().stream()
-                    .filter(item -> filter.allowsExtensionOf(item.path()))
-                    .forEach(items::add);
+            items.addAll(page.items());
             unsearched = Math.max(unsearched, page.unsearched());
             after = page.next();
         } while (after != null && items.size() < limit);
-        return Optional.of(new FoundPaths(items, after, unsearched));
+        return new FoundPaths(items, after, unsearched);
     }
 }

@@ -9,7 +9,6 @@ import dev.fileswarm.agent.tracker.http.Query;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.machine.Invitation;
 import dev.fileswarm.agent.tracker.machine.Machine;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of {@link TrackerFeature#MEMBERS}, and bans. All but the reports need the operator token. Thread-safe. */
+/** Members, invitations, groups, bans and the audit log. All but the reports need the operator token. Thread-safe. */
 @NullMarked
 public final class MemberClient {
     private final TrackerClient tracker;
@@ -49,7 +48,7 @@ public final class MemberClient {
     }
 
     /**
-     * Reports this agent's addresses behind NAT, and has the tracker connect to its listed ones. Needs {@link TrackerFeature#DIAL_BACK}.
+     * Reports this agent's addresses behind NAT, and has the tracker connect to its listed ones.
      *
      * @return whether the tracker reached the agent; empty if it lists no port
      */

@@ -3,10 +3,8 @@ package dev.fileswarm.agent.tracker;
 import dev.fileswarm.agent.tracker.artifact.MirrorRecord;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.Page;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.Query;
 import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.List;
@@ -34,24 +32,19 @@ public final class MirrorRecordClient {
         return tracker.clock().signingTime(Instant.now());
     }
 
-    /** Publishes up to {@link #MAX_RECORDS} of this agent's records. An earlier tracker fails with {@link ProblemCode#NOT_FOUND}. */
+    /** Publishes up to {@link #MAX_RECORDS} of this agent's records.  */
     public void publish(List<MirrorRecord> records) throws TrackerException {
         tracker.send("POST", new Query(PATH), Map.of("items", records));
     }
 
-    /** The answer is not verified. An earlier tracker has no records. */
+    /** The answer is not verified.  */
     public Optional<MirrorRecord> find(PeerName mirror, MirrorRecord.Subject subject) throws TrackerException {
         Query query = new Query(PATH)
                 .with("mirror", mirror)
                 .with("kind", subject.kind())
                 .with("repository", subject.repository())
                 .with("name", subject.name());
-        try {
-            Page<MirrorRecord> page = tracker.get(query, RECORDS);
-            return page.items().stream().findFirst();
-        } catch (TrackerProblemException e) {
-            if (e.is(ProblemCode.NOT_FOUND)) return Optional.empty();
-            throw e;
-        }
+        Page<MirrorRecord> page = tracker.get(query, RECORDS);
+        return page.items().stream().findFirst();
     }
 }

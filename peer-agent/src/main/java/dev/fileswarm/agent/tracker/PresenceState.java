@@ -77,7 +77,7 @@ public final class PresenceState {
         repairNanos = nowNanos + REPAIR_DELAY_NANOS;
     }
 
-    /** The tracker lacks this agent's port or version, as after its upgrade or a sign-in from a copy of the home. */
+    /** The tracker lacks this agent's port, as after a sign-in from a copy of the home. */
     public void unlisted(long nowNanos) {
         if (repairNanos == Long.MAX_VALUE) displaced(nowNanos);
     }

@@ -12,7 +12,6 @@ import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.Query;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -62,12 +61,8 @@ public final class RolloutClient {
 
     /** The tag's recent moves. A tracker that keeps none yields the current move, with the outcome that its rollout shows. */
     public TagHistory history(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        try {
-            Page<TagHistory.Move> moves = tracker.get(new Query(path(owner, name, tag) + "/moves"), MOVES);
-            if (!moves.items().isEmpty()) return new TagHistory(moves.items());
-        } catch (TrackerProblemException e) {
-            if (!e.is(ProblemCode.NOT_FOUND)) throw e;
-        }
+        Page<TagHistory.Move> moves = tracker.get(new Query(path(owner, name, tag) + "/moves"), MOVES);
+        if (!moves.items().isEmpty()) return new TagHistory(moves.items());
         SignedTag move = tracker.artifacts().tag(owner, name, tag);
         Rollout rollout = rollout(owner, name, tag);
         Outcome outcome = rollout.counter() == move.counter() && rollout.good() ? Outcome.GOOD : Outcome.UNFINISHED;
@@ -85,13 +80,13 @@ public final class RolloutClient {
                 rollout.counts().failed())));
     }
 
-    /** The archives of an artifact, by name. A tracker before 0.4.0 has none. */
+    /** The archives of an artifact, by name.  */
     public List<Archive> archives(PeerName owner, ArtifactName name) throws TrackerException {
         try {
             Page<Archive> page = tracker.get(archivesPath(owner, name), ARCHIVES);
             return page.items();
         } catch (TrackerProblemException e) {
-            if (e.is(ProblemCode.NOT_FOUND) || e.is(ProblemCode.TAG_NOT_FOUND)) return List.of();
+            if (e.is(ProblemCode.TAG_NOT_FOUND)) return List.of();
             throw e;
         }
     }
@@ -105,7 +100,7 @@ public final class RolloutClient {
         return control(owner, name, tag, "/retry", "the rollout was retried");
     }
 
-    /** Ends a pause or a soak. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
+    /** Ends a pause or a soak. */
     public Rollout promote(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
         return control(owner, name, tag, "/promote", "the rollout was promoted");
     }
@@ -118,7 +113,7 @@ public final class RolloutClient {
                 "POST", new Query(path(owner, name, tag) + route).causing(effect.atMostOnce()), null, ROLLOUT);
     }
 
-    /** Whether a machine of the group follows the tag, which need not exist. Needs {@link TrackerFeature#ROLLOUT_BATCHES}. */
+    /** Whether a machine of the group follows the tag, which need not exist. */
     public boolean hasSubscriberIn(String group, PeerName owner, ArtifactName name, Reference.Tag tag)
             throws TrackerException {
         List<Subscription> subscriptions = Page.all(after -> tracker.get(

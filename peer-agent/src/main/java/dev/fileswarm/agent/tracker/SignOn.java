@@ -7,7 +7,6 @@ import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.TrackerUntrustedException;
 import dev.fileswarm.agent.tracker.machine.Session;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Proof;
 import dev.fileswarm.protocol.signing.Purpose;
@@ -44,7 +43,7 @@ public final class SignOn {
 
     @FunctionalInterface
     private interface Answering {
-        Session answer(Challenge challenge, String agentVersion) throws TrackerException;
+        Session answer(Challenge challenge) throws TrackerException;
     }
 
     /**
@@ -56,7 +55,7 @@ public final class SignOn {
         return answering(
                 Purpose.REGISTER,
                 name,
-                (challenge, agentVersion) -> tracker.register(new RegisterBody(
+                challenge -> tracker.register(new RegisterBody(
                         name.value(),
                         signer.key().toString(),
                         challenge.nonce(),
@@ -64,7 +63,7 @@ public final class SignOn {
                         ports.tcpPort(),
                         ports.udpPort(),
                         joinSecret,
-                        agentVersion)));
+                        AgentVersion.CURRENT)));
     }
 
     /** Signs in under a name that was registered with this key. */
@@ -72,30 +71,26 @@ public final class SignOn {
         return answering(
                 Purpose.SIGN_IN,
                 name,
-                (challenge, agentVersion) -> tracker.signIn(new SignInBody(
+                challenge -> tracker.signIn(new SignInBody(
                         name.value(),
                         challenge.nonce(),
                         signature(Purpose.SIGN_IN, name, challenge, ports),
                         ports.tcpPort(),
                         ports.udpPort(),
-                        agentVersion)));
+                        AgentVersion.CURRENT)));
     }
 
     private Session answering(Purpose purpose, PeerName name, Answering answering) throws TrackerException {
-        boolean mayReportVersion = true;
+        tracker.checkRelease();
         Optional<Effect> unknown = Optional.empty();
         for (int challenges = 1; ; challenges++) {
             try {
-                Challenge challenge = requireKnown(tracker.challenge(purpose, name));
-                boolean reports = mayReportVersion && TrackerFeature.AGENT_VERSION.isIn(challenge.features());
-                return answering.answer(challenge, reports ? AgentVersion.CURRENT : null);
+                return answering.answer(requireKnown(tracker.challenge(purpose, name)));
             } catch (TrackerException failure) {
                 unknown.ifPresent(failure::markUnknown);
                 unknown = failure.unknownEffect();
                 if (!(failure instanceof TrackerProblemException e)) throw failure;
-                // During an upgrade, the challenge and its answer may reach trackers of different releases.
-                if (mayReportVersion && e.is(ProblemCode.UNKNOWN_FIELD)) mayReportVersion = false;
-                else if (challenges >= MAX_CHALLENGES || !ANOTHER_CHALLENGE_HELPS.contains(e.code())) throw e;
+                if (challenges >= MAX_CHALLENGES || !ANOTHER_CHALLENGE_HELPS.contains(e.code())) throw e;
             }
         }
     }

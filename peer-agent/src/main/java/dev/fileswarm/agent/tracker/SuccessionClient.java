@@ -9,7 +9,6 @@ import dev.fileswarm.agent.tracker.http.Query;
 import dev.fileswarm.agent.tracker.http.Required;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -18,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of {@link TrackerFeature#SUCCESSIONS}. Thread-safe. Calls block, and are idempotent. */
+/** The routes that replace an owner's key. Thread-safe. Calls block, and are idempotent. */
 @NullMarked
 public final class SuccessionClient {
     private final TrackerClient tracker;
@@ -58,14 +57,14 @@ public final class SuccessionClient {
         this.tracker = tracker;
     }
 
-    /** An owner's successions, oldest first. An earlier tracker has none. */
+    /** An owner's successions, oldest first.  */
     public List<SignedSuccession> list(PeerName owner) throws TrackerException {
         try {
             Page<SignedSuccession> page =
                     tracker.get(new Query(path(owner)), Json.type(Page.class, SignedSuccession.class));
             return page.items();
         } catch (TrackerProblemException e) {
-            if (e.is(ProblemCode.NOT_FOUND) || e.is(ProblemCode.UNKNOWN_PEER)) return List.of();
+            if (e.is(ProblemCode.UNKNOWN_PEER)) return List.of();
             throw e;
         }
     }

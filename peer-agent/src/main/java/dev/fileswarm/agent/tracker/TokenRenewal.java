@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.tracker;
 
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+
 /** Whoever signs in again by itself, and so keeps a client's token good. */
 @FunctionalInterface
 public interface TokenRenewal {
@@ -13,8 +16,6 @@ public interface TokenRenewal {
      */
     boolean await(String ended);
 
-    /** Whether only an outage keeps the client from having a good token. */
-    default boolean isDelayed() {
-        return false;
-    }
+    /** Fails with the cause if only an outage or a pending upgrade keeps the client from having a good token. */
+    default void failIfDelayed(TrackerAddress tracker) throws TrackerException {}
 }

@@ -17,10 +17,8 @@ import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerHttp;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.TrackerProxy;
-import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.machine.Ban;
 import dev.fileswarm.agent.tracker.machine.Lease;
-import dev.fileswarm.agent.tracker.machine.NameReuse;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.agent.tracker.machine.Quota;
 import dev.fileswarm.agent.tracker.machine.Session;
@@ -32,17 +30,15 @@ import dev.fileswarm.agent.tracker.offer.NewOffer;
 import dev.fileswarm.agent.tracker.offer.Offer;
 import dev.fileswarm.agent.tracker.offer.OfferFilter;
 import dev.fileswarm.agent.tracker.offer.OfferResult;
-import dev.fileswarm.protocol.TrackerFeature;
+import dev.fileswarm.protocol.Releases;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Purpose;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JavaType;
@@ -163,33 +159,20 @@ public final class TrackerClient implements AutoCloseable {
         return rollouts;
     }
 
-    /** What the tracker says about itself; never needs a token. */
+    /** What the tracker says about itself; never needs a token. Fails with {@link ProblemCode#TRACKER_TOO_OLD} for an earlier release. */
     public TrackerInfo info() throws TrackerException {
-        TrackerInfo info = get(new Query("/tracker"), INFO);
+        return accept(get(new Query("/tracker"), INFO));
+    }
+
+    /** Fails as {@link #info} does, and sends no token, because a former one would be refused. */
+    void checkRelease() throws TrackerException {
+        accept(callAsNobody("GET", new Query("/tracker"), null, INFO));
+    }
+
+    private TrackerInfo accept(TrackerInfo info) throws TrackerException {
+        if (Releases.isTooOld(info.version())) throw TrackerProblemException.trackerTooOld(url(), info.version());
         if (info.serverTime() != null) clock.synchronize(info.serverTime());
         return info;
-    }
-
-    /**
-     * Whether the tracker that answers now lists the feature. Each call asks, because a tracker can be upgraded or downgraded at any
-     * time. The next request may still reach another tracker, and fail with {@link ProblemCode#UNKNOWN_FIELD}.
-     */
-    public boolean supports(TrackerFeature feature) throws TrackerException {
-        return feature.isIn(info().features());
-    }
-
-    /**
-     * The URLs of this client's trackers that do not list the feature. Use it for an option that every tracker of a store must enforce.
-     * Trackers that are down are skipped, but one must answer.
-     */
-    public List<String> trackersWithout(TrackerFeature feature) throws TrackerException {
-        Query query = new Query("/tracker");
-        List<String> urls = new ArrayList<>();
-        for (TrackerHttp.Answer answer : http.getFromEach(query, ExpectedBody.of(INFO))) {
-            TrackerInfo info = Answers.read(Answers.requireOk(answer), INFO);
-            if (!feature.isIn(info.features())) urls.add(answer.from().url());
-        }
-        return urls;
     }
 
     Challenge challenge(Purpose purpose, PeerName name) throws TrackerException {
@@ -213,20 +196,10 @@ public final class TrackerClient implements AutoCloseable {
         }
     }
 
-    /** An earlier tracker fails with {@link ProblemCode#NOT_FOUND}. */
-    public NameReuse nameReuse() throws TrackerException {
-        return get(new Query("/sessions/current/name-reuse"), Json.type(NameReuse.class));
-    }
-
-    /** The quotas that grow with this member's use. Empty from an earlier tracker. */
+    /** The quotas that grow with this member's use.  */
     public List<Quota> quotas() throws TrackerException {
-        try {
-            Quotas answer = get(new Query("/sessions/current/quotas"), Json.type(Quotas.class));
-            return answer.quotas();
-        } catch (TrackerProblemException e) {
-            if (e.is(ProblemCode.NOT_FOUND)) return List.of();
-            throw e;
-        }
+        Quotas answer = get(new Query("/sessions/current/quotas"), Json.type(Quotas.class));
+        return answer.quotas();
     }
 
     private record Quotas(List<Quota> quotas) {
@@ -269,10 +242,7 @@ public final class TrackerClient implements AutoCloseable {
                 PEER);
     }
 
-    /**
-     * Replaces this peer's extra IP addresses. The tracker lists those at which it finds this peer's key. An older tracker
-     * fails with {@link ProblemCode#NOT_FOUND}.
-     */
+    /** Replaces this peer's extra IP addresses. The tracker lists those at which it finds this peer's key. */
     public PeerInfo setExtraAddresses(PeerName self, List<String> addresses) throws TrackerException {
         Query query = new Query("/peers/" + Query.segment(self) + "/addresses");
         return call("PUT", query, Map.of("addresses", addresses), PEER);
@@ -285,7 +255,7 @@ public final class TrackerClient implements AutoCloseable {
         return renewed(post("/peers/" + Query.segment(self) + "/heartbeat", Map.of(), LEASE));
     }
 
-    /** This machine's site, as the tracker last named it. Only trackers with the feature {@code sites} name one. */
+    /** This machine's site, as the tracker last named it.  */
     public Optional<String> site() {
         return Optional.ofNullable(site);
     }
@@ -315,20 +285,13 @@ public final class TrackerClient implements AutoCloseable {
 
     /** Offers by name of the file, owner and content. */
     public Page<Offer> offers(OfferFilter filter, String after, int limit) throws TrackerException {
-        Page<Offer> page = get(filtered("/offers", filter).with("after", after).with("limit", limit), OFFERS);
-        return new Page<>(
-                page.items().stream()
-                        .filter(offer -> filter.allowsExtensionOf(offer.name()))
-                        .toList(),
-                page.next());
+        return get(filtered("/offers", filter).with("after", after).with("limit", limit), OFFERS);
     }
 
-    /** An earlier tracker gets the extension as a word, and finds too much. So the caller checks the extension of each result. */
-    Query filtered(String path, OfferFilter filter) throws TrackerException {
-        boolean asWord = filter.extension() != null && !supports(TrackerFeature.EXTENSION);
+    static Query filtered(String path, OfferFilter filter) {
         return new Query(path)
-                .with("q", asWord ? Objects.toString(filter.words(), "") + " " + filter.extension() : filter.words())
-                .with("extension", asWord ? null : filter.extension())
+                .with("q", filter.words())
+                .with("extension", filter.extension())
                 .with("name", filter.name())
                 .with("owner", filter.owner())
                 .with("minSize", filter.minSizeBytes())
@@ -425,11 +388,7 @@ public final class TrackerClient implements AutoCloseable {
         try {
             TrackerHttp.Answer answer = http.send(method, delivery, json, used, expected);
             if (needsToken(answer) && renewal.await(used)) answer = http.send(method, delivery, json, token, expected);
-            if (needsToken(answer) && renewal.isDelayed()) {
-                var attempt = new TrackerUnreachableException.Attempt(
-                        answer.from(), "the agent is still signing in", "try again in a moment");
-                throw new TrackerUnreachableException(List.of(attempt), null);
-            }
+            if (needsToken(answer)) renewal.failIfDelayed(answer.from());
             return Answers.requireOk(answer);
         } catch (TrackerException e) {
             throw delivery.failed(e);
@@ -442,9 +401,13 @@ public final class TrackerClient implements AutoCloseable {
 
     /** What leads to a token needs none, and a former one would be refused. */
     <T> T postAsNobody(Query query, Object body, JavaType type) throws TrackerException {
+        return callAsNobody("POST", query, Json.write(body), type);
+    }
+
+    private <T> T callAsNobody(String method, Query query, byte[] json, JavaType type) throws TrackerException {
         Delivery delivery = new Delivery(query);
         try {
-            TrackerHttp.Answer answer = http.send("POST", delivery, Json.write(body), null, ExpectedBody.of(type));
+            TrackerHttp.Answer answer = http.send(method, delivery, json, null, ExpectedBody.of(type));
             return Answers.read(Answers.requireOk(answer), type);
         } catch (TrackerException e) {
             throw delivery.failed(e);

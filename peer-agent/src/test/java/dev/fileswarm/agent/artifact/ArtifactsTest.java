@@ -490,13 +490,6 @@ class ArtifactsTest {
         assertFails(Kind.INTEGRITY, "key-changed", () -> anna.lookup().pinOwner(new PeerName("ben")));
     }
 
-    @Test
-    void aTrackerWithoutArtifactsIsNamedAsTheCause() {
-        tracker.imitateReleaseWithout(request -> true);
-
-        assertFails(Kind.NOT_FOUND, "artifacts-unsupported", () -> publish(anna, 1));
-    }
-
     private List<PublishedVersion> publishConcurrently(int... seeds) throws Exception {
         List<Callable<PublishedVersion>> tasks = Arrays.stream(seeds)
                 .<Callable<PublishedVersion>>mapToObj(seed -> () -> publish(anna, seed))

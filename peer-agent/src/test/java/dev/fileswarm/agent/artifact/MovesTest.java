@@ -186,7 +186,7 @@ class MovesTest {
 
     @Test
     void withoutAHistoryAtTheTrackerAnUnfinishedRollbackHandsItsTargetOn() throws Exception {
-        tracker.imitateReleaseWithout(request -> request.getUrl().encodedPath().endsWith("/moves"));
+        listNoMoves();
         push(2, Strategy.NONE);
         rollBack();
         tracker.rollouts.play(Step.of("released", "a downloading"));
@@ -194,6 +194,13 @@ class MovesTest {
         push(3, CANARY);
 
         assertThat(signed()).containsEntry("previous", "1");
+    }
+
+    private void listNoMoves() {
+        tracker.interceptOutsideContract(
+                request -> request.getUrl().encodedPath().endsWith("/moves")
+                        ? FakeTracker.json(200, "application/json", Map.of("items", List.of()))
+                        : null);
     }
 
     @Test
@@ -220,7 +227,7 @@ class MovesTest {
 
     @Test
     void withoutAHistoryAtTheTrackerEachMoveHandsTheLastGoodVersionOn() throws Exception {
-        tracker.imitateReleaseWithout(request -> request.getUrl().encodedPath().endsWith("/moves"));
+        listNoMoves();
         tracker.rollouts.play(Step.of("released", "a live", "b live", "c failed"));
         push(2, Strategy.NONE);
         tracker.rollouts.play(Step.of("released", "a live", "b failed", "c offline"));

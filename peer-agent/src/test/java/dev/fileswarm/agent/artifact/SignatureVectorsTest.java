@@ -63,6 +63,7 @@ class SignatureVectorsTest {
                 TrackerClient client = new TrackerClient(
                         List.of(TrackerAddress.parse(tracker.url())), CallPolicy.QUICK, RetryListener.NONE)) {
             tracker.intercept(request -> {
+                if (request.getTarget().endsWith("/tracker")) return null;
                 if (request.getTarget().endsWith("/challenges"))
                     return FakeTracker.json(201, "application/json", challenge);
                 sent.add(JSON.readTree(request.getBody().utf8()).get("signature"));

@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import mockwebserver3.MockResponse;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,10 +44,6 @@ class SuccessorTest {
     @BeforeEach
     void pushInBatches(@TempDir Path homes) throws Exception {
         agents = new ArtifactAgents(homes);
-        agents.tracker()
-                .intercept(request -> request.getTarget().endsWith("/signature")
-                        ? new MockResponse.Builder().code(204).build()
-                        : null);
         ArtifactAgents.push(
                 agents.agent("anna", KEY, "former"), "model", 1, new Strategy(null, false, "25%", false, 0));
         client = agents.client();

@@ -7,8 +7,6 @@ import dev.fileswarm.agent.app.daemon.TestAgent;
 import dev.fileswarm.agent.fleet.subscription.SubscriberFixture;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.tracker.FakeTracker;
-import dev.fileswarm.protocol.TrackerFeature;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +18,11 @@ class ListingSenderTest extends SubscriberFixture {
     private static final String PUT = "PUT /api/v1/listings/anna/app";
 
     @Test
-    void an_earlier_push_is_listed_after_an_upgrade_and_a_refusal_is_told_but_not_repeated() throws Exception {
-        agents.tracker.features = EnumSet.complementOf(EnumSet.of(TrackerFeature.LISTINGS));
+    void a_missing_listing_is_sent_after_a_restart_and_a_refusal_is_told_but_not_repeated() throws Exception {
         String tree = push("one").tree().toString();
         assertThat(agents.agent("anna").finishListings()).isEmpty();
-        assertThat(agents.tracker.requests()).noneMatch(request -> request.contains("listings"));
         agents.stop("anna");
 
-        agents.tracker.features = EnumSet.allOf(TrackerFeature.class);
         Map<String, Object> missing =
                 new HashMap<>(Map.of("items", List.of(Map.of("owner", "anna", "name", "app", "tree", tree))));
         missing.put("next", null);

@@ -59,7 +59,7 @@ class ContractViolationsTest {
 
     @Test
     void an_unchecked_interception_exempts_neither_requests_nor_the_next_interception() throws IOException {
-        tracker.imitateReleaseWithout(request -> true);
+        tracker.interceptOutsideContract(request -> FakeTracker.problem(404, "not-found", "No such path."));
         get("peers?colour=red");
         assertThat(tracker.violations.take()).singleElement().asString().startsWith("request");
 

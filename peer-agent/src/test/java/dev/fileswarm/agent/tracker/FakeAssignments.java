@@ -71,11 +71,8 @@ public final class FakeAssignments {
     }
 
     @SuppressWarnings("unchecked")
-    synchronized Object report(Map<String, Object> body, boolean takesFlags) {
+    synchronized Object report(Map<String, Object> body) {
         List<Map<String, Object>> items = (List<Map<String, Object>>) body.get("items");
-        if (!takesFlags
-                && items.stream().anyMatch(item -> item.containsKey("blocked") || item.containsKey("confirmed")))
-            throw new FakeTracker.Refusal(400, "unknown-field");
         reports.addAll(items);
         return null;
     }

@@ -2,10 +2,11 @@ package dev.fileswarm.agent.tracker;
 
 import dev.fileswarm.agent.tracker.artifact.FoundPaths;
 import dev.fileswarm.agent.tracker.machine.Quota;
-import dev.fileswarm.protocol.TrackerFeature;
+import dev.fileswarm.protocol.Releases;
 import dev.fileswarm.protocol.content.ChunkLayout;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.FileExtension;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import mockwebserver3.Dispatcher;
@@ -58,8 +58,11 @@ public final class FakeTracker implements AutoCloseable {
     /** How far its clock is ahead. */
     public volatile Duration clockAhead = Duration.ZERO;
 
-    /** What it lists; empty for a tracker before 0.3.0, which has no such list. */
-    public volatile Set<TrackerFeature> features = Set.of(TrackerFeature.values());
+    /** The release that it says it is of. */
+    public volatile String version = "test";
+
+    /** Whether it refuses every agent's release, at sign-ins and at the renewal of leases. */
+    public volatile boolean needsLaterAgents;
 
     final ContractViolations violations = new ContractViolations();
     /** The answer to every search for paths. */
@@ -191,11 +194,6 @@ public final class FakeTracker implements AutoCloseable {
     /** For a test whose invalid input the agent leaves to the tracker to refuse. Answers are still checked. */
     public synchronized void allowInvalidRequests() {
         checksRequests = false;
-    }
-
-    /** Answers the matching requests as a release that does not have their routes. Replaces any interception. */
-    public void imitateReleaseWithout(Predicate<RecordedRequest> routes) {
-        interceptOutsideContract(request -> routes.test(request) ? problem(404, "not-found", "No such path.") : null);
     }
 
     /** Answers nothing but that it is not ready, and its streams are over; or is back. */
@@ -384,7 +382,13 @@ public final class FakeTracker implements AutoCloseable {
             case "POST mirror-records" -> null;
             case "GET paths" -> {
                 signedIn(request);
-                Map<String, Object> found = new HashMap<>(Map.of("items", foundPaths, "unsearched", 0));
+                Map<String, Object> found = new HashMap<>(Map.of(
+                        "items",
+                        foundPaths.stream()
+                                .filter(item -> hasExtension(item.path(), request.getUrl()))
+                                .toList(),
+                        "unsearched",
+                        0));
                 found.put("next", null);
                 yield found;
             }
@@ -399,7 +403,7 @@ public final class FakeTracker implements AutoCloseable {
             case "DELETE artifacts" -> artifacts.remove(own(request, path.get(1)), path, request.getUrl());
             case "PUT subscriptions" -> assignments.subscribe(signedIn(request).name, body);
             case "GET assignments" -> page(request.getUrl(), assignments.list());
-            case "POST subscriber-reports" -> assignments.report(body, features.contains(TrackerFeature.REPORT_FLAGS));
+            case "POST subscriber-reports" -> assignments.report(body);
             case "GET rollouts" -> rollouts.get(request.getUrl(), path);
             case "POST rollouts" -> path.getLast().equals("promote") ? rollouts.promote(path) : rollouts.retry(path);
             case "GET messages" -> page(request.getUrl(), people.inbox(signedIn(request).name));
@@ -466,11 +470,11 @@ public final class FakeTracker implements AutoCloseable {
     }
 
     private Object info() {
-        return withFeatures(Map.of(
+        return Map.of(
                 "trackerId",
                 trackerId,
                 "version",
-                "test",
+                version,
                 "open",
                 joinSecret == null,
                 "serverTime",
@@ -480,28 +484,21 @@ public final class FakeTracker implements AutoCloseable {
                 "clusterKey",
                 cluster.key().toString(),
                 "minVersion",
-                "0.1.0"));
-    }
-
-    private Object withFeatures(Map<String, Object> fields) {
-        Map<String, Object> all = new LinkedHashMap<>(fields);
-        if (!features.isEmpty())
-            all.put(
-                    "features",
-                    features.stream().map(TrackerFeature::listedName).toList());
-        return all;
+                Releases.OLDEST,
+                "features",
+                List.of());
     }
 
     private Object challenge(Map<String, Object> body) {
         String nonce = "nonce-" + ++counter;
         nonces.put(nonce, body.get("purpose") + " " + body.get("name"));
-        return withFeatures(Map.of(
+        return Map.of(
                 "nonce",
                 nonce,
                 "trackerId",
                 trackerId,
                 "expiresAt",
-                Instant.now().plusSeconds(60).toString()));
+                Instant.now().plusSeconds(60).toString());
     }
 
     private Object register(Map<String, Object> body) {
@@ -524,9 +521,7 @@ public final class FakeTracker implements AutoCloseable {
 
     private void prove(String purpose, Map<String, Object> body, String key) {
         String name = (String) body.get("name");
-        if (body.containsKey("agentVersion") && !features.contains(TrackerFeature.AGENT_VERSION)) {
-            throw new Refusal(400, "unknown-field");
-        }
+        if (needsLaterAgents) throw new Refusal(403, "agent-too-old");
         if (banned.contains(name)) throw new Refusal(403, "banned");
         if (!(purpose + " " + name).equals(nonces.remove((String) body.get("nonce")))) {
             throw new Refusal(400, "challenge-used");
@@ -668,6 +663,7 @@ public final class FakeTracker implements AutoCloseable {
     }
 
     private Object lease(FakePeer peer) {
+        if (needsLaterAgents) throw new Refusal(403, "agent-too-old");
         peer.online = true;
         Map<String, Object> lease = new LinkedHashMap<>(Map.of(
                 "leaseUntil",
@@ -684,7 +680,6 @@ public final class FakeTracker implements AutoCloseable {
                 banned.size(),
                 "tableVersion",
                 counter));
-        if (features.contains(TrackerFeature.AGENT_VERSION)) lease.put("agentVersion", peer.agentVersion);
         return lease;
     }
 
@@ -717,6 +712,11 @@ public final class FakeTracker implements AutoCloseable {
                 .toList();
     }
 
+    private static boolean hasExtension(String file, HttpUrl search) {
+        String extension = search.queryParameter("extension");
+        return extension == null || FileExtension.matches(extension, file);
+    }
+
     private Object offerPage(RecordedRequest request) {
         HttpUrl url = request.getUrl();
         if (joinSecret != null) signedIn(request);
@@ -725,7 +725,7 @@ public final class FakeTracker implements AutoCloseable {
         List<Object> found = new ArrayList<>();
         for (FakeOffer offer : offers.stream().sorted(BY_NAME).toList()) {
             FakePeer owner = peer(offer.owner());
-            if (!matches(offer.name(), url.queryParameter("q"))) continue;
+            if (!matches(offer.name(), url.queryParameter("q")) || !hasExtension(offer.name(), url)) continue;
             String name = url.queryParameter("name");
             if (name != null && !name.equals(offer.name())) continue;
             if ("true".equals(url.queryParameter("online")) && !owner.online) continue;

@@ -12,7 +12,6 @@ import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
 import dev.fileswarm.agent.tracker.presence.EventFeed;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.time.Duration;
@@ -86,7 +85,6 @@ class ForeignAnswersTest {
         List<FeedEvent> events = new CopyOnWriteArrayList<>();
         try (TrackerClient client = client(proxy, tracker);
                 EventFeed feed = EventFeed.start(client)) {
-            assertThat(client.trackersWithout(TrackerFeature.MEMBERS)).isEmpty();
             SignOn signOn = new SignOn(client, TestSigner.fresh(), null);
             client.useToken(signOn.register(new PeerName("anna"), SignOn.ListenPorts.NONE, null)
                     .token());

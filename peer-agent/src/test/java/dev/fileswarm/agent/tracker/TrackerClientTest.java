@@ -296,13 +296,8 @@ class TrackerClientTest {
         assertThat(fake.requests()).hasSize(1);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "quota, offers-per-peer",
-        "detail, Quota exceeded: the limit is 5 (offers-per-peer).",
-        "detail, There would be more than 5 (offers-per-peer)."
-    })
-    void a_quota_is_known_by_its_field_or_by_the_words_of_an_earlier_tracker(String field, String value) {
+    @Test
+    void a_quota_is_known_by_its_field() {
         Map<String, Object> problem = new HashMap<>(Map.of(
                 "type",
                 "urn:fileswarm:problem:too-many",
@@ -314,7 +309,7 @@ class TrackerClientTest {
                 "too-many",
                 "detail",
                 "Full."));
-        problem.put(field, value);
+        problem.put("quota", "offers-per-peer");
         fake.intercept(_ -> FakeTracker.json(429, "application/problem+json", problem)
                 .newBuilder()
                 .addHeader("Retry-After", 900)

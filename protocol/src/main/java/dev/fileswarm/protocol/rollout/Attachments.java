@@ -12,9 +12,7 @@ import org.hibernate.validator.constraints.CodePointLength;
 import org.jspecify.annotations.Nullable;
 
 /** What an attachable subscriber reports about the programs that use its folder, and about their hooks. */
-@Schema(
-        description =
-                "The programs that are attached to a subscriber's folder. Reporting them needs the feature `attachable`.")
+@Schema(description = "The programs that are attached to a subscriber's folder. ")
 @SuppressWarnings("NullablePrimitive") // @NotNull makes a field required in the contract
 public record Attachments(
         @NotNull @Min(0) @Max(Integer.MAX_VALUE) @Schema(description = "How many there are, listed or not.")

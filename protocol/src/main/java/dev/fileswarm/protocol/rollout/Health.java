@@ -12,9 +12,7 @@ import org.hibernate.validator.constraints.CodePointLength;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a machine's server answers. Unlike a subscriber's state, this stays valid when the tag moves. */
-@Schema(
-        description =
-                "Whether a subscriber's server answers. Absent without a check or a server. Reporting it needs the feature `health`.")
+@Schema(description = "Whether a subscriber's server answers. Absent without a check or a server. ")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SuppressWarnings("NullablePrimitive") // @NotNull makes a field required in the contract
 public record Health(

@@ -1,7 +1,6 @@
 package dev.fileswarm.protocol.rollout;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import dev.fileswarm.protocol.TrackerFeature;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -12,8 +11,7 @@ import org.hibernate.validator.constraints.CodePointLength;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a subscriber says about one tag. The request, its contract, the stored document and what an agent withholds from an earlier tracker
- * all follow from the components.
+ * What a subscriber says about one tag. The request, its contract and the stored document all follow from the components.
  *
  * <p>Owner, name and tag address a report in a request. They are empty in one that the tracker has stored or inferred.
  */
@@ -57,9 +55,8 @@ public record Report(
         @Min(0)
         @Max(Report.MAX_INTEGER)
         @Schema(
-                description = "The highest version number that the subscriber has verified, for a move that it refuses."
-                        + " Needs the feature `highest-version`.")
-        @Needs(TrackerFeature.HIGHEST_VERSION)
+                description =
+                        "The highest version number that the subscriber has verified, for a move that it refuses.")
         @Nullable
         Long highestVersion,
 
@@ -67,39 +64,30 @@ public record Report(
         @Max(Report.MAX_INTEGER)
         @Schema(
                 description =
-                        "The counter of the tag's last move that the subscriber has verified, for a move that it refuses."
-                                + " Needs the feature `highest-counter`.")
-        @Needs(TrackerFeature.HIGHEST_COUNTER)
+                        "The counter of the tag's last move that the subscriber has verified, for a move that it refuses.")
         @Nullable
         Long highestCounter,
 
-        @Min(0)
-        @Max(Report.MAX_INTEGER)
-        @Schema(description = "The bytes that came from other sites. Needs the feature `sites`.")
-        @Needs(TrackerFeature.SITES)
-        @Nullable
+        @Min(0) @Max(Report.MAX_INTEGER) @Schema(description = "The bytes that came from other sites.") @Nullable
         Long bytesImported,
 
-        @Valid @Needs(TrackerFeature.STEPS) @Nullable StepProgress step,
-        // Sent to every tracker, or an unjudged switch would pass for a proof.
+        @Valid @Nullable StepProgress step,
         @Valid @Nullable Attachments attachments,
 
         @Schema(
                 description =
                         "Whether a `waiting` subscriber waits for something outside the rollout, such as a source or its disk."
-                                + " If absent, a `reason` means that it does. Needs the feature `report-flags`.")
-        @Needs(TrackerFeature.REPORT_FLAGS)
+                                + " If absent, a `reason` means that it does.")
         @Nullable
         Boolean blocked,
 
         @Schema(
-                description = "False if the subscriber's hook has not succeeded for `liveVersion`, or has failed since."
-                        + " Needs the feature `report-flags`.")
-        @Needs(TrackerFeature.REPORT_FLAGS)
+                description =
+                        "False if the subscriber's hook has not succeeded for `liveVersion`, or has failed since.")
         @Nullable
         Boolean confirmed,
 
-        @Valid @Needs(TrackerFeature.HEALTH) @Nullable Health health) {
+        @Valid @Nullable Health health) {
     public static final int MAX_PER_REQUEST = 100;
     public static final int MAX_REASON_LENGTH = 2_000;
 
@@ -145,7 +133,7 @@ public record Report(
         return reason == null ? null : reason.replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]", "\uFFFD");
     }
 
-    /** Whether it waits for something outside the rollout, such as a source or its disk. Earlier agents say so by giving a reason. */
+    /** Whether it waits for something outside the rollout, such as a source or its disk. Without the flag, a reason says so. */
     public boolean isBlocked() {
         return state == State.WAITING && (blocked == null ? reason != null : blocked);
     }

@@ -13,9 +13,7 @@ import java.util.OptionalLong;
  * @param name untrusted text if it comes from the tracker
  * @param bytesPerSecond 0 while unknown
  */
-@Schema(
-        name = "Step",
-        description = "Local work, such as checking or copying files. Reporting it needs the feature `steps`.")
+@Schema(name = "Step", description = "Local work, such as checking or copying files. ")
 @SuppressWarnings("NullablePrimitive") // @NotNull makes a field required in the contract
 public record StepProgress(
         @NotNull

@@ -23,7 +23,7 @@ public final class JoinSecret {
 
     private JoinSecret() {}
 
-    /** A new secret for an invitation. It is as long as the standing secret, which released agents require. */
+    /** A new secret for an invitation. It is as long as the standing secret. */
     public static String forInvitation(SecureRandom source) {
         return forInvitation(random(source));
     }

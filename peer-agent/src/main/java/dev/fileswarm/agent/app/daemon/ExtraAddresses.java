@@ -4,9 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.peer.transport.tcp.MachineAddresses;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.PeerEndpoint;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
@@ -145,26 +143,7 @@ final class ExtraAddresses implements PresenceListener {
         List<String> hosts = addresses.stream()
                 .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
                 .toList();
-        try {
-            return tracker.setExtraAddresses(self, hosts);
-        } catch (TrackerProblemException e) {
-            if (!e.is(ProblemCode.NOT_FOUND)) throw e;
-            return claimOne(hosts);
-        }
-    }
-
-    /** An older tracker lists a single claimed host, and lists it first. So one is claimed only if the listing is of no use. */
-    private PeerInfo claimOne(List<String> hosts) throws TrackerException {
-        boolean isUsable = !tracker.usesProxy() && !listed.stream().allMatch(PeerEndpoint::isLoopback);
-        if (isUsable) return tracker.peer(self);
-        for (String host : hosts) {
-            try {
-                return tracker.update(self, null, null, host);
-            } catch (TrackerProblemException e) {
-                if (!e.is(ProblemCode.HOST_NOT_VERIFIED)) throw e;
-            }
-        }
-        return tracker.peer(self);
+        return tracker.setExtraAddresses(self, hosts);
     }
 
     private static List<InetAddress> ipAddresses(List<PeerEndpoint> endpoints) {

@@ -7,9 +7,11 @@ import dev.fileswarm.agent.peer.transfer.KnownPeers;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.TrackerInfo;
 import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
@@ -89,6 +91,7 @@ public record KnownCluster(String trackerId, PeerKey key) {
                 Optional<KnownCluster> pinned = read(file);
                 if (pinned.isPresent()) return pinned.get();
             }
+            if (e instanceof TrackerProblemException problem && problem.needsUpgrade()) throw TrackerProblems.of(e);
             if (e.isPassing()) {
                 throw ErrorCode.TRACKER_UNREACHABLE.exception(
                         e.getMessage(),

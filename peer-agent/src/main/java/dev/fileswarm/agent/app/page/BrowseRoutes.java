@@ -90,12 +90,7 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
                 "files",
                 () -> new FileList(OfferedFile.of(agent.people().table().rows()), monitor.isTableTruncated()));
         api.call("search", String.class, words -> OfferedFile.of(agent.lookups().search(words, MAX_SEARCH_RESULTS)));
-        api.call(
-                "paths",
-                String.class,
-                words -> agent.lookups()
-                        .searchPaths(words, MAX_SEARCH_RESULTS)
-                        .orElseThrow(BrowseRoutes::trackerTooOld));
+        api.call("paths", String.class, words -> agent.lookups().searchPaths(words, MAX_SEARCH_RESULTS));
         api.call("copies", Contents.class, contents -> copies.of(parse(contents.ids())));
 
         api.query("artifacts", monitor::artifacts);
@@ -108,12 +103,6 @@ record BrowseRoutes(AgentService agent, AgentMonitor monitor, CopyCounts copies)
 
     private static List<ContentId> parse(List<String> ids) throws AgentException {
         return UserInput.parse(() -> ids.stream().map(ContentId::parse).toList(), ErrorCode.BAD_CONTENT_ID, "");
-    }
-
-    private static AgentException trackerTooOld() {
-        return ErrorCode.TRACKER_TOO_OLD.exception(
-                "the tracker is too old to search inside pushed folders",
-                "open an artifact to see its files, or ask the operator to upgrade the tracker");
     }
 
     private Readers readers(String name) throws AgentException, IOException {

@@ -97,7 +97,7 @@ public record Strategy(
         return batch == null ? Map.of() : Map.of(RENEWED_BATCH, batch);
     }
 
-    /** The attributes of a move. Agents before 0.3.0 notice a halt only with {@code canary}, so the first batch is the default for it. */
+    /** The attributes of a move. The first batch is the default for {@code canary}. */
     public Map<String, String> attributes() {
         Map<String, String> attributes = new HashMap<>();
         String first = canary != null ? canary : batch;

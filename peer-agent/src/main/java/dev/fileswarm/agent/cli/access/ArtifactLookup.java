@@ -97,12 +97,11 @@ public final class ArtifactLookup {
     /** Advice that names the files of this name in pushed folders. */
     public Optional<Advice> suggestPaths(String name) throws IOException {
         try {
-            return invocation
+            FoundPaths found = invocation
                     .member()
                     .lookups()
-                    .run(lookups -> lookups.paths(OfferFilter.named(name, null), MAX_SUGGESTED_PATHS))
-                    .filter(found -> !found.items().isEmpty())
-                    .map(found -> didYouMean(found, name));
+                    .run(lookups -> lookups.paths(OfferFilter.named(name, null), MAX_SUGGESTED_PATHS));
+            return found.items().isEmpty() ? Optional.empty() : Optional.of(didYouMean(found, name));
         } catch (CommandFailure | TrackerException e) {
             return Optional.empty(); // the failure that is being explained matters more
         }

@@ -9,7 +9,6 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.tracker.MemberClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,26 +69,22 @@ public final class StatusReporter implements AutoCloseable {
     }
 
     private void run() throws InterruptedException {
-        boolean isSupported = false;
         while (true) {
-            if (agent.isOnline()) isSupported = report(isSupported);
+            if (agent.isOnline()) report();
             Thread.sleep(INTERVAL);
         }
     }
 
-    private boolean report(boolean isSupported) {
+    private void report() {
         try {
-            if (!isSupported && !tracker.supports(TrackerFeature.MEMBERS)) return false;
             List<Path> folders = new ArrayList<>(List.of(store));
             agent.subscriptions().list().stream()
                     .filter(status -> status.subscription().bucket().isEmpty())
                     .forEach(subscription -> folders.add(Path.of(subscription.folder())));
             new MemberClient(tracker)
                     .report(self, new MemberClient.Status(site.get().orElse(null), freeBytes(folders)));
-            return true;
         } catch (IOException | CommandFailure e) {
             log.debug("Cannot report this machine's status: {}", e.getMessage());
-            return false;
         }
     }
 }

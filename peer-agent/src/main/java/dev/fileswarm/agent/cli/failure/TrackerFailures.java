@@ -91,12 +91,11 @@ final class TrackerFailures {
                 TrackerCaller.COMMAND.kindOf(problem), problem.code(), problem.detail(), values, advice(problem));
     }
 
-    /** Trackers before 0.3.0 answer so for a member that is banned and removed too. Registering names the ban. */
     private static CommandFailure ofRemoved(String self) {
         return new CommandFailure(
                 ErrorCode.UNKNOWN_PEER,
                 "the tracker no longer knows your name, " + self,
-                "its operator has removed or banned it, or its data was reset",
+                "its operator has removed it, or its data was reset",
                 Advice.ofCommand("register " + self));
     }
 

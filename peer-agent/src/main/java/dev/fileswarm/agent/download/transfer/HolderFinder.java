@@ -149,7 +149,7 @@ public final class HolderFinder implements SourceFinder {
                 .toList();
     }
 
-    /** Nobody where they are not told, as by a tracker of an earlier version. */
+    /** Empty if the tracker does not name them in time. */
     private static List<Fetcher> told(FutureTask<List<Fetcher>> fetchers) {
         try {
             return fetchers.get(FETCHERS_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);

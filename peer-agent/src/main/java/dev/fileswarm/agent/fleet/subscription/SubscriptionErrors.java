@@ -4,25 +4,13 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.subscription.Subscription;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
-import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** The errors that users get when they manage subscriptions. */
 final class SubscriptionErrors {
     private SubscriptionErrors() {}
-
-    static AgentException of(TrackerException failure) {
-        if (failure instanceof TrackerProblemException problem && problem.is(ProblemCode.NOT_FOUND)) {
-            return ErrorCode.ROLLOUTS_UNSUPPORTED.exception(
-                    "the tracker's release does not support subscriptions", "ask its operator to upgrade it");
-        }
-        return TrackerProblems.of(failure);
-    }
 
     static AgentException notFound(String word) {
         return ErrorCode.SUBSCRIPTION_NOT_FOUND.exception(

@@ -98,7 +98,7 @@ public final class SubscriptionStatuses {
         if (subscription.pinsVersion()) return pins.whyUnassigned(subscription);
         String hint = hints.get(subscription.pattern());
         return Objects.requireNonNullElse(
-                sync.problemOf(subscription),
+                sync.problem(),
                 Advice.of(
                         "nothing has been pushed" + (subscription.followedTag().isPresent() ? " to this tag" : "")
                                 + (hint == null ? "" : "; " + hint)));
@@ -112,7 +112,7 @@ public final class SubscriptionStatuses {
         if (subscription.pinsVersion() || subscription.archive()) return Optional.empty();
         sync.awaitFirstRound();
         try {
-            if (isEmpty(subscription) && sync.problemOf(subscription) == null) findHint(subscription.pattern());
+            if (isEmpty(subscription) && sync.problem() == null) findHint(subscription.pattern());
         } catch (IOException e) {
             log.debug("cannot look for a name like {}: {}", subscription.reference(), e.getMessage());
         }

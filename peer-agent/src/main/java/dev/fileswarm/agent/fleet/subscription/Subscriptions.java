@@ -31,7 +31,6 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.event.FeedListener;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.presence.TrackerLoop;
-import dev.fileswarm.protocol.TrackerFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -178,9 +177,6 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
             pin(subscription, after);
             return;
         }
-        if (subscription.archive()) TrackerProblems.requireFeature(tracker, TrackerFeature.ARCHIVES, "--archive");
-        if (subscription.attachable())
-            TrackerProblems.requireFeature(tracker, TrackerFeature.ATTACHABLE, "--attachable");
         lookup.pinOwner(subscription.pattern().owner());
         if (subscription.bucket().isEmpty()) setUpFolder(subscription);
         change(after, subscription);
@@ -190,7 +186,7 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
         } catch (TrackerException e) {
             if (e.isPassing() && !e.isQuotaExceeded()) return;
             change(before, null);
-            throw SubscriptionErrors.of(e);
+            throw TrackerProblems.of(e);
         } finally {
             loops.start();
         }

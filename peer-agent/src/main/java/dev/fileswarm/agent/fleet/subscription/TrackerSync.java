@@ -9,13 +9,12 @@ import dev.fileswarm.agent.fleet.subscription.follow.Follower;
 import dev.fileswarm.agent.fleet.subscription.state.Goal;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.tracker.SubscriptionClient;
 import dev.fileswarm.agent.tracker.artifact.Assignment;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.presence.TrackerLoop;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -67,8 +66,6 @@ final class TrackerSync {
     private final AtomicBoolean mustRegister = new AtomicBoolean(true);
     private final CountDownLatch firstRound = new CountDownLatch(1);
     private volatile List<Subscription> subscriptions = List.of();
-    private volatile boolean refusesArchives;
-    private volatile boolean refusesAttachable;
     private volatile @Nullable Advice problem = Advice.of("the tracker has not answered yet");
 
     /** Keeps the answers of the tracker in order. */
@@ -106,14 +103,9 @@ final class TrackerSync {
         return eventLoop;
     }
 
-    /** Why the last round failed for a subscription; null if it succeeded. */
+    /** Why the last round failed; null if it succeeded. */
     @Nullable
-    Advice problemOf(Subscription subscription) {
-        if (refusesArchives && subscription.archive())
-            return Advice.of("the tracker is too old for archives; ask its operator to upgrade it");
-        if (isRefused(subscription))
-            return Advice.of(
-                    "the tracker is too old for attachable subscriptions; ask its operator to upgrade every tracker of the cluster");
+    Advice problem() {
         return problem;
     }
 
@@ -138,7 +130,7 @@ final class TrackerSync {
             pinOwners();
             problem = null;
         } catch (TrackerException e) {
-            problem = Reasons.of(SubscriptionErrors.of(e));
+            problem = Reasons.of(TrackerProblems.of(e));
             throw e;
         } finally {
             lock.unlock();
@@ -201,33 +193,13 @@ final class TrackerSync {
     private void register() throws TrackerException {
         if (!mustRegister.getAndSet(false)) return;
         try {
-            replace(subscriptions);
+            tracker.replace(
+                    entries(subscriptions, /* isArchive= */ false), entries(subscriptions, /* isArchive= */ true));
         } catch (TrackerException e) {
             mustRegister.set(true);
             throw e;
         }
         reporter.resend();
-    }
-
-    /** An earlier tracker still gets the other subscriptions. It never hears of an archive or an attachable one as a plain subscriber. */
-    private void replace(List<Subscription> all) throws TrackerException {
-        refusesAttachable = all.stream().anyMatch(Subscription::attachable) && !tracker.takesAttachable();
-        if (refusesAttachable) mustRegister.set(true);
-        List<SubscriptionClient.Entry> tags =
-                entries(all.stream().filter(one -> !isRefused(one)).toList(), /* isArchive= */ false);
-        try {
-            tracker.replace(tags, entries(all, /* isArchive= */ true));
-            refusesArchives = false;
-        } catch (TrackerProblemException e) {
-            if (!e.is(ProblemCode.UNKNOWN_FIELD)) throw e;
-            refusesArchives = true;
-            mustRegister.set(true);
-            tracker.replace(tags, List.of());
-        }
-    }
-
-    private boolean isRefused(Subscription subscription) {
-        return refusesAttachable && subscription.attachable();
     }
 
     private static List<SubscriptionClient.Entry> entries(List<Subscription> all, boolean isArchive) {
@@ -263,7 +235,6 @@ final class TrackerSync {
         for (Assignment assignment : assignments)
             followers
                     .archiverOf(assignment.reference())
-                    .filter(_ -> !refusesArchives)
                     .ifPresent(archiver -> archived.computeIfAbsent(archiver, _ -> new ArrayList<>())
                             .add(assignment));
         for (Archiver archiver : followers.all(Archiver.class))
@@ -308,7 +279,6 @@ final class TrackerSync {
         for (Assignment assignment : assignments) {
             Follower follower = followers.followerOf(assignment.reference()).orElse(null);
             if (follower == null) continue; // this machine has not subscribed to it
-            if (isRefused(follower.subscription())) continue;
             unassigned.remove(follower);
             try {
                 follower.assign(goal(assignment, verify(assignment, stillVerified), follower));

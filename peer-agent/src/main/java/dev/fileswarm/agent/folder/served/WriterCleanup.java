@@ -3,7 +3,6 @@ package dev.fileswarm.agent.folder.served;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.RemovedVersions;
 import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
@@ -47,7 +46,7 @@ public final class WriterCleanup implements Runnable {
 
     private void clean(ArtifactId artifact, List<SharedTree> oldestFirst) throws TrackerException {
         PeerName owner = artifact.owner();
-        if (owner.equals(self) || !tracker.supports(TrackerFeature.REMOVED_VERSIONS)) return;
+        if (owner.equals(self)) return;
         RemovedVersions removed = null;
         long from = 0;
         long through = 0;

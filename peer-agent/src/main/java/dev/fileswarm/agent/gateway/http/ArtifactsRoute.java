@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -157,9 +156,9 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
     private List<FoundPaths.Item> askTracker(@Nullable PeerName owner, Search search) throws AgentException {
         if (search.query().codePoints().noneMatch(Character::isLetterOrDigit)) return List.of();
         OfferFilter filter = new OfferFilter(search.query(), null, owner, null, null, null).withGlobAsExtension();
-        Optional<FoundPaths> found = TrackerProblems.explaining(() -> listings.search(filter, MAX_TRACKER_MATCHES));
-        if (found.isEmpty() || found.get().unsearched() > 0) search.markIncomplete();
-        return found.map(FoundPaths::items).orElse(List.of());
+        FoundPaths found = TrackerProblems.explaining(() -> listings.search(filter, MAX_TRACKER_MATCHES));
+        if (found.unsearched() > 0) search.markIncomplete();
+        return found.items();
     }
 
     /** A version can be private although its artifact no longer is. */

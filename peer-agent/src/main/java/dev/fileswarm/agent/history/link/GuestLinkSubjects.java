@@ -10,7 +10,6 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.RemovedVersions;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -70,9 +69,7 @@ public final class GuestLinkSubjects {
         if (next.cached())
             throw ErrorCode.TRACKER_UNREACHABLE.exception(
                     "this link cannot open a new version while the tracker is unreachable", "repeat the request later");
-        if (removalsSince(last)
-                .filter(removed -> removed.through() >= last.number())
-                .isPresent()) return end(link);
+        if (removalsSince(last).through() >= last.number()) return end(link);
         store.advance(link, next.version().withoutCopyCount());
         return Optional.of(next);
     }
@@ -80,21 +77,17 @@ public final class GuestLinkSubjects {
     private boolean wasRemoved(GuestLinkRecord.Tree tree, AgentException notFound) throws AgentException {
         if (notFound.code().equals(ProblemCode.TAG_NOT_FOUND)) return true;
         ArtifactVersion version = tree.version();
-        RemovedVersions removed = removalsSince(version).orElse(null);
-        if (removed == null) return notFound.code().equals(ProblemCode.ARTIFACT_NOT_FOUND);
+        RemovedVersions removed = removalsSince(version);
         boolean needsVersion = tree.tag() == null && !tree.isPinned();
         return removed.through() >= version.number()
                 || (needsVersion
                         && removed.versions().contains(new RemovedVersions.Item(version.number(), version.tree())));
     }
 
-    /** Empty if the tracker's release does not list removals. */
-    private Optional<RemovedVersions> removalsSince(ArtifactVersion version) throws AgentException {
+    private RemovedVersions removalsSince(ArtifactVersion version) throws AgentException {
         Reference artifact = version.artifact().latest();
-        return TrackerProblems.explaining(() -> tracker.supports(TrackerFeature.REMOVED_VERSIONS)
-                ? Optional.of(tracker.artifacts()
-                        .removed(Objects.requireNonNull(artifact.owner()), artifact.name(), version.number()))
-                : Optional.empty());
+        return TrackerProblems.explaining(() -> tracker.artifacts()
+                .removed(Objects.requireNonNull(artifact.owner()), artifact.name(), version.number()));
     }
 
     private Optional<ResolvedVersion> end(GuestLinkRecord link) {

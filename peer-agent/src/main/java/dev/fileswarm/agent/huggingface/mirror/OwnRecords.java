@@ -36,7 +36,6 @@ final class OwnRecords implements AutoCloseable {
 
     // Used by the loop alone. A batch that has failed is sent again.
     private final List<MirrorRecord> batch = new ArrayList<>();
-    private boolean hasWarned;
 
     OwnRecords(PeerName self, Records records, MirrorSignatures signatures, MirrorRecordClient tracker) {
         this.self = self;
@@ -79,10 +78,6 @@ final class OwnRecords implements AutoCloseable {
             try {
                 tracker.publish(batch);
             } catch (TrackerProblemException e) {
-                if (e.is(ProblemCode.NOT_FOUND) && !hasWarned) {
-                    log.warn("other gateways cannot use this mirror until the tracker is upgraded");
-                    hasWarned = true;
-                }
                 if (!e.is(ProblemCode.VALIDATION_FAILED)) throw e;
                 log.warn("the tracker refuses records of this mirror: {}", e.getMessage());
             }

@@ -33,7 +33,7 @@ final class TcpLanes {
     private static final Logger log = LoggerFactory.getLogger(TcpLanes.class);
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Also ends a proposal to an earlier release, which never answers. */
+    /** Also ends a proposal that gets no answer. */
     static final Duration JOIN_TIMEOUT = Duration.ofSeconds(8);
 
     /** An outbound lane ends after this time without a request, or without progress in sending. */

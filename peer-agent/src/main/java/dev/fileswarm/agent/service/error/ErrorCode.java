@@ -92,7 +92,8 @@ public enum ErrorCode {
     OPERATOR_TOKEN_REQUIRED(Kind.NOT_ALLOWED, "`admin` has no [operator token](members.md#the-operator-token)"),
     OPERATOR_TOKEN_WRONG(Kind.NOT_ALLOWED, "The tracker rejected the operator token"),
     OWNS_ARTIFACTS(Kind.NOT_ALLOWED, "`admin remove` would delete artifacts, and needs `--force`"),
-    TRACKER_TOO_OLD(Kind.FAILED, "A tracker lacks the [feature](../guides/upgrading.md#what-each-feature-needs)"),
+    TRACKER_TOO_OLD(Kind.FAILED, "The tracker must be [upgraded](../guides/upgrading.md)"),
+    AGENT_TOO_OLD(Kind.NOT_ALLOWED, "This machine must be [upgraded](../guides/upgrading.md)"),
 
     // Files and disks
     FILE_NOT_FOUND(Kind.NOT_FOUND, "No such file, on disk or among the offers"),
@@ -140,7 +141,6 @@ public enum ErrorCode {
     DOWNLOAD_NOT_FOUND(Kind.NOT_FOUND, "No such download"),
     DOWNLOAD_RUNNING(Kind.FAILED, "The download is still running, or another download has this target"),
     DOWNLOAD_FINISHED(Kind.FAILED, "The download has already finished"),
-    CONTENT_BEING_FETCHED(Kind.FAILED, "Another `get -o -` is streaming the same content, in an agent before 0.8.0"),
     CANCELLED(Kind.FAILED, "The download was cancelled"),
     OUTPUT_CLOSED(Kind.FAILED, "The output cannot be written, or its reader went away"),
     STOPPED(Kind.INTERRUPTED, "The download was not continued at the question of `--confirm-at`"),
@@ -163,8 +163,6 @@ public enum ErrorCode {
     NOT_ATTACHABLE(Kind.FAILED, "The folder is not that of one artifact with `--attachable`"),
     SUBSCRIPTION_CONFLICT(Kind.FAILED, "The folder or artifact collides with another subscription"),
     AMBIGUOUS_REFERENCE(Kind.USAGE, "Several owners have an artifact of that name"),
-    ARTIFACTS_UNSUPPORTED(Kind.NOT_FOUND, "A tracker is older than artifacts"),
-    ROLLOUTS_UNSUPPORTED(Kind.NOT_FOUND, "A tracker is older than rollouts"),
     NO_CANARIES(Kind.NOT_FOUND, "No machine of the `--canary` group subscribes to the tag"),
     ROLLOUT_NOT_PAUSED(Kind.FAILED, "`rollout promote` came before the pause or soak, or after a halt"),
     UPDATE_FAILED(Kind.FAILED, "`subscribe --wait` saw the update fail, or the version turn unhealthy"),

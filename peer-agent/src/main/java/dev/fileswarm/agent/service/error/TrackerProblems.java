@@ -2,15 +2,12 @@ package dev.fileswarm.agent.service.error;
 
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.http.TrackerUntrustedException;
 import dev.fileswarm.agent.tracker.http.UnreadableAnswerException;
-import dev.fileswarm.protocol.TrackerFeature;
-import java.util.List;
 
 /** What the tracker's refusals mean for a person who asked the agent for something. */
 public final class TrackerProblems {
@@ -71,24 +68,6 @@ public final class TrackerProblems {
         return refusal instanceof TrackerProblemException problem
                 ? AgentException.relayed(AgentException.Kind.NOT_ALLOWED, problem.code(), message, Advice.NONE, null)
                 : ErrorCode.TRACKER_REFUSED.exception(message, "");
-    }
-
-    /**
-     * Refuses an operation unless every known tracker has the feature, since one without it would ignore what the user asked for.
-     *
-     * @param what the feature in the user's words
-     */
-    public static void requireFeature(TrackerClient tracker, TrackerFeature feature, String what)
-            throws AgentException {
-        try {
-            List<String> outdated = tracker.trackersWithout(feature);
-            if (outdated.isEmpty()) return;
-            throw ErrorCode.TRACKER_TOO_OLD.exception(
-                    "the tracker at " + String.join(", ", outdated) + " is too old for " + what,
-                    "ask its operator to upgrade every tracker of the cluster");
-        } catch (TrackerException e) {
-            throw of(e);
-        }
     }
 
     /** For a missing session, the tracker's own text addresses callers of the REST API. */

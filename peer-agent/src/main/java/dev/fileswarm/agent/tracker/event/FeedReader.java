@@ -35,7 +35,6 @@ public final class FeedReader extends EventSourceListener {
 
     private record Reason(String reason) {}
 
-    /** @param narrowed null from a tracker before 0.3.0 */
     private record Ready(Boolean narrowed) {}
 
     /** @param cursor where an earlier stream ended; null for none */

@@ -11,7 +11,6 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The bodies of requests and answers. Fields that this version does not know are passed over, and a number or a truth that is
@@ -45,10 +44,6 @@ public final class Json {
         } catch (JacksonException e) {
             return Optional.empty();
         }
-    }
-
-    public static ObjectNode fields(Record value) {
-        return MAPPER.valueToTree(value);
     }
 
     public static byte[] write(Object body) {

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.tracker.http;
 
 /** The tracker's problem codes that programs decide by. New ones may come: an unknown code is no fault. */
 public final class ProblemCode {
+    public static final String AGENT_TOO_OLD = "agent-too-old";
     public static final String ALREADY_BLOCKED = "already-blocked";
     public static final String ARTIFACT_NOT_FOUND = "artifact-not-found";
     public static final String BAD_SIGNATURE = "bad-signature";
@@ -31,7 +32,7 @@ public final class ProblemCode {
     public static final String TOKEN_EXPIRED = "token-expired";
     public static final String TOO_LARGE = "too-large";
     public static final String TOO_MANY = "too-many";
-    public static final String UNKNOWN_FIELD = "unknown-field";
+    public static final String TRACKER_TOO_OLD = "tracker-too-old";
     public static final String UNKNOWN_PEER = "unknown-peer";
     public static final String VALIDATION_FAILED = "validation-failed";
     public static final String VERSION_CONFLICT = "version-conflict";

@@ -1,11 +1,12 @@
 package dev.fileswarm.agent.tracker.http;
 
-import dev.fileswarm.agent.base.text.EarlierWording;
+import dev.fileswarm.protocol.Releases;
 import java.util.List;
 
 /** The tracker refused, and said why (RFC 9457). {@link #code} is stable; see {@link ProblemCode}. */
 public final class TrackerProblemException extends TrackerException {
     public static final int UNAUTHORIZED = 401;
+    private static final int UPGRADE_REQUIRED = 426;
 
     private static final long serialVersionUID = 1;
 
@@ -34,6 +35,19 @@ public final class TrackerProblemException extends TrackerException {
         this.retryAfterMillis = retryAfterMillis;
         this.peer = peer;
         this.quota = quota;
+    }
+
+    /** The agent's own refusal of a tracker, which an earlier release cannot word. */
+    public static TrackerProblemException trackerTooOld(String url, String version) {
+        String detail = "the tracker at " + url + " is of release " + version + ", and this machine needs "
+                + Releases.OLDEST + " or later; ask its operator to upgrade the tracker";
+        return new TrackerProblemException(
+                UPGRADE_REQUIRED, ProblemCode.TRACKER_TOO_OLD, detail, List.of(), 0, null, null);
+    }
+
+    /** The same refusal for another call, whose {@link Effect} is its own. */
+    public TrackerProblemException repeated() {
+        return new TrackerProblemException(status, code, detail(), errors, retryAfterMillis, peer, quota);
     }
 
     /** The HTTP status. */
@@ -67,8 +81,7 @@ public final class TrackerProblemException extends TrackerException {
 
     /** Whether the tracker says that it does not know this name. */
     public boolean isUnknownPeer(String name) {
-        return is(ProblemCode.UNKNOWN_PEER)
-                && (peer == null ? EarlierWording.namesPeer(detail(), name) : peer.equals(name));
+        return is(ProblemCode.UNKNOWN_PEER) && name.equals(peer);
     }
 
     /** Whether the token is no good any more, so that signing in again helps. */
@@ -76,18 +89,23 @@ public final class TrackerProblemException extends TrackerException {
         return status == UNAUTHORIZED;
     }
 
-    /** Whether a plain HTTP request reached an HTTPS port. Trackers before 0.3.0 say so only in the detail. */
+    /** Whether a plain HTTP request reached an HTTPS port.  */
     public boolean isHttpsRequired() {
         return is(ProblemCode.MALFORMED_REQUEST) && errors.stream().anyMatch(error -> "scheme".equals(error.field()));
     }
 
+    /** Whether the tracker or this agent must be upgraded. Until then, the agent keeps its work as in an outage. */
+    public boolean needsUpgrade() {
+        return is(ProblemCode.AGENT_TOO_OLD) || is(ProblemCode.TRACKER_TOO_OLD);
+    }
+
     @Override
     public boolean isPassing() {
-        return status == 429 || status >= 500;
+        return status == 429 || status >= 500 || needsUpgrade();
     }
 
     @Override
     public boolean isQuotaExceeded() {
-        return is(ProblemCode.TOO_MANY) && (quota != null || EarlierWording.isAboutQuota(detail()));
+        return is(ProblemCode.TOO_MANY) && quota != null;
     }
 }

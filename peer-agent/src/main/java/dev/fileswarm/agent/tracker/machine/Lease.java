@@ -12,7 +12,6 @@ import java.util.List;
  * @param bansVersion changes when a name is banned or let in again; null from a tracker that does not tell
  * @param credential a fresh one, or null while the last is young
  * @param addresses where this peer is listed; null from a tracker that does not tell
- * @param agentVersion the version on this peer's record; empty for none, null from a tracker that stores no versions
  * @param readersVersion changes with the readers of any artifact; null from a tracker without private artifacts
  * @param site this machine's; null if it has none
  */
@@ -26,6 +25,5 @@ public record Lease(
         String credential,
         Instant credentialExpiresAt,
         List<PeerEndpoint> addresses,
-        String agentVersion,
         Long readersVersion,
         String site) {}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member as the operator sees it.
  *
- * @param agentVersion null before 0.3.0
+ * @param agentVersion null if it has reported none
  * @param outdated whether its agent is older than the tracker
  * @param invitation the id of the invitation that it joined by
  */

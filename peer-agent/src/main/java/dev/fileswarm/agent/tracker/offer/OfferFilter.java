@@ -61,8 +61,4 @@ public record OfferFilter(
                 online,
                 typed);
     }
-
-    public boolean allowsExtensionOf(String file) {
-        return extension == null || FileExtension.matches(extension, file);
-    }
 }

@@ -201,8 +201,7 @@ public final class Announcer {
     }
 
     /**
-     * Some of the batch did not fit the quota. Its holdings wait, and its withdrawals are sent again without them, because earlier
-     * trackers store nothing of such a batch.
+     * Some of the batch did not fit the quota. Its holdings wait, and its withdrawals are sent again without them.
      *
      * @return a content to report as refused
      */

@@ -165,10 +165,6 @@ public final class EventFeed implements PresenceListener, AutoCloseable {
         } catch (TrackerProblemException e) {
             log.info("The tracker refused the event stream: {}", e.getMessage());
             if (e.isPassing() || e.isTokenEnded()) tell(new FeedEvent.Ended(e.getMessage()));
-            if (!e.isPassing() && !e.isTokenEnded() && !watched.isEmpty()) {
-                watches.clear(); // a tracker before 0.2.0 refuses the parameter, and the other events matter more
-                return 0;
-            }
             if (e.status() == 400) reader.forgetCursor();
             return e.isPassing() ? Math.max(e.retryAfterMillis(), pauses.failedMillis()) : FeedPauses.HOPELESS_MILLIS;
         } catch (TrackerException e) {

@@ -7,7 +7,9 @@ import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.TokenRenewal;
 import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.time.Duration;
 import java.util.List;
@@ -130,8 +132,13 @@ public final class Presence implements AutoCloseable {
         }
 
         @Override
-        public boolean isDelayed() {
-            return Thread.currentThread() != thread && !isClosed && loop.isReconnecting();
+        public void failIfDelayed(TrackerAddress address) throws TrackerException {
+            if (Thread.currentThread() == thread || isClosed) return;
+            loop.failIfUpgradeIsDue();
+            if (!loop.isReconnecting()) return;
+            var attempt = new TrackerUnreachableException.Attempt(
+                    address, "the agent is still signing in", "try again in a moment");
+            throw new TrackerUnreachableException(List.of(attempt), null);
         }
     }
 

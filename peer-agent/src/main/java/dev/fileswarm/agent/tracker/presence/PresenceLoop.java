@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.tracker.presence;
 
-import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.tracker.PresenceState;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -30,6 +29,7 @@ final class PresenceLoop {
     private volatile boolean isTokenAsked;
     private volatile boolean isSignInNext;
     private volatile boolean isReconnecting = true;
+    private volatile TrackerProblemException dueUpgrade; // null unless the last call was refused for a version
 
     PresenceLoop(
             PresenceState state,
@@ -87,6 +87,11 @@ final class PresenceLoop {
         return isReconnecting;
     }
 
+    void failIfUpgradeIsDue() throws TrackerProblemException {
+        TrackerProblemException refusal = dueUpgrade;
+        if (refusal != null) throw refusal.repeated();
+    }
+
     /** From now on failures are not told: they come from calls that were cut off. */
     void end() {
         isEnding = true;
@@ -95,6 +100,7 @@ final class PresenceLoop {
     private void signIn() {
         try {
             Session session = calls.signIn();
+            dueUpgrade = null;
             announcer.signedIn(nanoClock.getAsLong());
             isSettled = false;
             isListening = hasPort(session.peer().addresses());
@@ -151,7 +157,6 @@ final class PresenceLoop {
         }
         if (isListening && lease.addresses() != null && !lease.addresses().isEmpty() && !hasPort(lease.addresses()))
             state.unlisted(now);
-        if (lease.agentVersion() != null && !lease.agentVersion().equals(AgentVersion.CURRENT)) state.unlisted(now);
         if (lease.credential() != null) listener.freshCredential(lease);
         listener.renewed(lease);
         if (!isSettled) listener.settled();
@@ -166,11 +171,18 @@ final class PresenceLoop {
     private void failed(TrackerException failure) {
         if (isEnding) return;
         long now = nanoClock.getAsLong();
+        dueUpgrade = null;
         switch (failure) {
+            // A restored tracker may have an earlier version on record, which only a sign-in corrects.
             case TrackerProblemException problem
-            when problem.isTokenEnded() && state.isSignedIn() -> {
+            when (problem.isTokenEnded() || problem.needsUpgrade()) && state.isSignedIn() -> {
                 announcer.signedOut();
                 state.tokenEnded(now);
+            }
+            case TrackerProblemException problem
+            when problem.needsUpgrade() -> {
+                dueUpgrade = problem;
+                refused(problem, now);
             }
             case TrackerProblemException problem
             when problem.isPassing() -> {

@@ -85,24 +85,6 @@ class ExtraAddressesTest {
         assertThat(tracker.peer("anna").extraAddresses).containsExactly("192.0.2.8");
     }
 
-    @Test
-    void an_older_tracker_gets_the_first_address_as_a_claimed_host() throws IOException {
-        tracker.imitateReleaseWithout(request -> request.getMethod().equals("PUT"));
-
-        connectFrom("127.0.0.1");
-
-        assertThat(tracker.peer("anna").host).isEqualTo(IPV4);
-    }
-
-    @Test
-    void an_older_tracker_keeps_an_address_that_other_machines_can_use() throws IOException {
-        tracker.imitateReleaseWithout(request -> request.getMethod().equals("PUT"));
-
-        connectFrom(IPV4);
-
-        assertThat(tracker.peer("anna").host).isEqualTo(IPV4);
-    }
-
     private void connectFrom(String host) throws IOException {
         tracker.peer("anna").host = host;
         addresses.signedIn(signIn());

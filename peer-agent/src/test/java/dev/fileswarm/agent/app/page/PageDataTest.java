@@ -15,11 +15,9 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.people.ChatMessage;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -174,14 +172,6 @@ class PageDataTest {
 
             assertThat(folder.resolve("copy/a")).hasContent("second");
             assertThat(page.get("folders").at("/0/name").asString()).isEqualTo("anna/docs:v2 (part)");
-        }
-    }
-
-    @Test
-    void a_search_says_what_an_earlier_tracker_cannot_do() throws Exception {
-        agents.tracker.features = EnumSet.complementOf(EnumSet.of(TrackerFeature.LISTINGS));
-        try (OpenPage page = open("bob")) {
-            assertThat(page.post("paths", "western").path("code").asString()).isEqualTo("tracker-too-old");
         }
     }
 

@@ -77,7 +77,7 @@ class HolderFinderTest {
     }
 
     @Test
-    void a_tracker_that_does_not_tell_who_fetches_it_is_good_enough() throws Exception {
+    void the_holders_are_enough_if_the_request_for_fetchers_fails() throws Exception {
         String anna = entry("anna", ", \"complete\": true, \"held\": 2");
         assertThat(findAt(
                         answer("{\"holders\": [" + anna + "], \"available\": true}"),

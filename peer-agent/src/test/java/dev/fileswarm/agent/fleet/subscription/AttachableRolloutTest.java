@@ -3,14 +3,10 @@ package dev.fileswarm.agent.fleet.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.app.daemon.TestAgent;
-import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.WorkloadOptions;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.rollout.State;
-import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,47 +47,10 @@ class AttachableRolloutTest extends SubscriberFixture {
         assertThat(reports("judged")).isTrue();
     }
 
-    @Test
-    void the_command_refuses_an_earlier_tracker() throws Exception {
-        downgradeTracker();
-
-        assertThat(TreeAgents.failureOf(() -> subscribeAttachable(null)).code()).isEqualTo("tracker-too-old");
-        assertThat(ben().list()).isEmpty();
-    }
-
-    @Test
-    void a_downgraded_tracker_gets_only_the_other_subscriptions() throws Exception {
-        subscribeAttachable(null);
-        ben().subscribe(Subscription.of("anna/other", folder.resolve("other").toString()));
-        rollOut("one");
-        downgradeTracker();
-
-        restartWithoutReports();
-
-        await(status -> status.progress().explanation().text().contains("too old for attachable")
-                && tracker.subscriptionsOf("ben") != null);
-        assertThat(tracker.subscriptionsOf("ben"))
-                .isEqualTo(List.of(Map.of("owner", "anna", "name", "other", "tag", "latest")));
-        assertThat(current()).isEqualTo("one");
-    }
-
-    @Test
-    void the_home_has_a_format_that_earlier_agents_refuse_until_the_option_is_removed() throws Exception {
-        subscribeAttachable(null);
-        assertThat(storedFormat()).isEqualTo(2);
-
-        subscribe(2, null);
-        assertThat(storedFormat()).isEqualTo(1);
-    }
-
     private void subscribeAttachable(String hook) throws Exception {
         ben().subscribe(Subscription.of(
                         APP, into.toString(), StorageOptions.DEFAULT, new WorkloadOptions(hook, null, null, 60))
                 .asAttachable());
-    }
-
-    private void downgradeTracker() {
-        agents.tracker.features = EnumSet.complementOf(EnumSet.of(TrackerFeature.ATTACHABLE));
     }
 
     private void restartWithoutReports() throws Exception {
@@ -102,9 +61,5 @@ class AttachableRolloutTest extends SubscriberFixture {
 
     private boolean reports(String flag) {
         return (Boolean) ((Map<?, ?>) tracker.lastReport().get("attachments")).get(flag);
-    }
-
-    private int storedFormat() {
-        return storedSubscriptions().path("format").asInt();
     }
 }

@@ -13,12 +13,10 @@ import dev.fileswarm.agent.service.subscription.ServerCommand;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.WorkloadOptions;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.rollout.Health;
 import dev.fileswarm.protocol.rollout.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,8 +74,7 @@ class SubscriberHealthTest extends SubscriberFixture {
     }
 
     @Test
-    void after_the_release_a_canary_stays_and_an_earlier_tracker_hears_of_a_failure() throws Exception {
-        agents.tracker.features = EnumSet.complementOf(EnumSet.of(TrackerFeature.HEALTH));
+    void after_the_release_an_unhealthy_canary_stays() throws Exception {
         serve(2);
         rollOut("one");
         pushToCanary();
@@ -85,8 +82,10 @@ class SubscriberHealthTest extends SubscriberFixture {
         TestAgent.until("the release", () -> Objects.equals(tracker.lastReport().get("attempt"), 1));
 
         Files.createFile(into.resolve("crash-v2"));
-        awaitReport("failed");
-        assertThat(tracker.lastReport()).doesNotContainKey("health");
+        TestAgent.until(
+                "the report",
+                () -> tracker.lastReport().get("health") instanceof Map<?, ?> health
+                        && "unhealthy".equals(health.get("status")));
         TestAgent.until(
                 "a restart", () -> Files.readAllLines(into.resolve("runs")).size() > 2);
 

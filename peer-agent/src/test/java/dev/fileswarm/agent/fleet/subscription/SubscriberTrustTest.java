@@ -128,13 +128,4 @@ class SubscriberTrustTest extends SubscriberFixture {
         assertThat(tracker.subscriptionsOf("ben"))
                 .isEqualTo(List.of(Map.of("owner", "anna", "name", "app", "tag", "latest")));
     }
-
-    @Test
-    void a_tracker_without_rollouts_refuses_the_subscription() throws Exception {
-        agents.tracker.imitateReleaseWithout(
-                request -> request.getUrl().encodedPath().endsWith("/subscriptions"));
-
-        assertThat(TreeAgents.failureOf(() -> subscribe(2, null)).code()).isEqualTo("rollouts-unsupported");
-        assertThat(ben().list()).isEmpty();
-    }
 }

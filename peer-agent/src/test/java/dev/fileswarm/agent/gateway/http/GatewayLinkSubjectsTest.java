@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -136,19 +135,6 @@ class GatewayLinkSubjectsTest {
         host.trees().untag(Reference.parse("anna/export"), new Reference.Tag("guests"));
         push("salaries");
         host.trees().tag(Reference.parse("anna/export:v2"), new Reference.Tag("guests"), false);
-
-        assertEnded(link);
-    }
-
-    @Test
-    void a_link_ends_with_its_artifact_on_a_tracker_that_lists_no_removals() throws Exception {
-        push("first");
-        startGateway("anna");
-        String link = link("anna/export/plan", /* follows= */ true);
-        agents.tracker.features = Set.of();
-
-        host.history().forget(host.trees().remove(Reference.parse("anna/export"), /* untag= */ false));
-        push("salaries");
 
         assertEnded(link);
     }

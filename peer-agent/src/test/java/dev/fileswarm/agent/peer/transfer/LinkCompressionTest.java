@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class LinkCompressionTest {
     @Test
-    void an_earlier_release_gets_the_former_answer_and_no_differences() {
+    void differences_are_sent_only_to_a_peer_that_accepts_them() {
         LinkCompression compression = new LinkCompression(Compression.AUTO, new HandSetClock());
 
         assertThat(compression.peerAccepts(new AcceptCompression(0b011))).contains(new AcceptCompression(0b010));

@@ -12,10 +12,9 @@ class TrackerProblemExceptionTest {
     }
 
     @Test
-    void the_wording_counts_only_where_the_tracker_names_no_peer() {
+    void the_field_names_the_peer_and_the_wording_does_not_count() {
         assertThat(naming("ben").isUnknownPeer("ben")).isTrue();
         assertThat(naming("ben").isUnknownPeer("anna")).isFalse();
-        assertThat(naming(null).isUnknownPeer("anna")).isTrue();
-        assertThat(naming(null).isUnknownPeer("ann")).isFalse();
+        assertThat(naming(null).isUnknownPeer("anna")).isFalse();
     }
 }

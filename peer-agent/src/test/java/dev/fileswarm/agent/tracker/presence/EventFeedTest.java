@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -168,24 +167,6 @@ class EventFeedTest {
             fake.people.emit("archives", Map.of("owner", "anna", "name", "model"));
             assertThat(watch.await(Duration.ofSeconds(20))).isTrue();
             assertThat(watch.isStreaming()).isTrue();
-        }
-    }
-
-    @Test
-    void a_tracker_that_refuses_watches_still_gets_a_stream() throws Exception {
-        AtomicInteger refusals = new AtomicInteger();
-        fake.interceptOutsideContract(request -> {
-            if (!"anna/model".equals(request.getUrl().queryParameter("watch"))) return null;
-            refusals.incrementAndGet();
-            return FakeTracker.problem(400, "unknown-parameter", "watch");
-        });
-        begin();
-        next();
-        try (RolloutWatches.Handle watch = feed.watches().watch(new PeerName("anna"), new ArtifactName("model"))) {
-            assertThat(next()).isInstanceOf(FeedEvent.Ended.class);
-            assertThat(next()).isInstanceOf(FeedEvent.Opened.class);
-            assertThat(refusals).hasValue(1);
-            assertThat(watch.isStreaming()).isFalse();
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.tracker.presence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.tracker.PresenceState;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -70,7 +70,7 @@ class PresenceLoopTest {
         private long sequence;
         private int tcpPort;
         private int quota = Integer.MAX_VALUE;
-        private String storedVersion;
+        private boolean isRecordedAsOld;
 
         private List<PeerEndpoint> listing() {
             return List.of(new PeerEndpoint("192.0.2.1", tcpPort, 0));
@@ -83,7 +83,7 @@ class PresenceLoopTest {
             if (refusal != null) throw refusal;
             isTokenGood = !endsEveryToken;
             tcpPort = 4_000;
-            if (storedVersion != null) storedVersion = AgentVersion.CURRENT;
+            isRecordedAsOld = false;
             PeerInfo peer = new PeerInfo(new PeerName("alice"), null, true, null, null, listing());
             return new Session(peer.name(), "token", Instant.EPOCH, null, null, peer, null);
         }
@@ -119,8 +119,8 @@ class PresenceLoopTest {
         private Lease lease() throws TrackerException {
             if (down != null) throw down;
             if (!isTokenGood) throw problem(401, "token-expired");
-            return new Lease(
-                    Instant.EPOCH, epoch, sequence, 0, 0, null, null, null, listing(), storedVersion, null, null);
+            if (isRecordedAsOld) throw problem(403, "agent-too-old");
+            return new Lease(Instant.EPOCH, epoch, sequence, 0, 0, null, null, null, listing(), null, null);
         }
     }
 
@@ -392,15 +392,32 @@ class PresenceLoopTest {
     }
 
     @Test
-    void an_upgraded_tracker_learns_the_version_by_one_new_sign_in() {
+    void a_restored_tracker_learns_the_version_by_one_new_sign_in() {
         run(120);
         assertThat(tracker.signIns).hasSize(1);
 
-        tracker.storedVersion = "";
+        tracker.isRecordedAsOld = true;
         run(120);
 
-        assertThat(tracker.storedVersion).isEqualTo(AgentVersion.CURRENT);
+        assertThat(heard.words).doesNotContain("refused", "lost");
         assertThat(tracker.signIns).hasSize(2);
+    }
+
+    @Test
+    void a_refused_release_is_told_once_even_after_an_outage_and_goes_on_when_it_is_welcome() throws Exception {
+        run(30);
+        tracker.down = gone();
+        run(30);
+        tracker.down = problem(403, "agent-too-old");
+        run(600);
+        assertThat(heard.words).containsOnlyOnce("refused").doesNotContain("back");
+        assertThatThrownBy(loop::failIfUpgradeIsDue).hasMessage(tracker.down.getMessage());
+
+        tracker.down = null;
+        run(120);
+
+        assertThat(heard.words).contains("back");
+        loop.failIfUpgradeIsDue();
     }
 
     @Test

@@ -37,7 +37,6 @@ import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
-import dev.fileswarm.protocol.TrackerFeature;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -167,7 +166,6 @@ public final class JoinCommand extends Command {
     }
 
     private void reportSite(String label) throws IOException {
-        if (!invocation().tracker().supports(TrackerFeature.MEMBERS)) return;
         MemberClient.Status status = new MemberClient.Status(label, StatusReporter.freeBytes(List.of(home().folder())));
         member().write(tracker -> {
             new MemberClient(tracker).report(member().requireName(), status);

@@ -25,7 +25,6 @@ import dev.fileswarm.agent.peer.transport.FileModes;
 import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.Signer;
 import dev.fileswarm.agent.tracker.SuccessionClient;
@@ -33,7 +32,6 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedSuccession;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -64,7 +62,6 @@ final class KeyChange {
     /** Has the owner review the artifacts, and replaces the key at the tracker, unless an earlier join has done so. */
     Handover begin(TrackerClient tracker, String trackerId, @Nullable String invitation, @Nullable String name)
             throws IOException, AgentException {
-        TrackerProblems.requireFeature(tracker, TrackerFeature.SUCCESSIONS, "replacing a key");
         Optional<Handover> unfinished = unfinished(tracker, trackerId);
         if (unfinished.isPresent()) {
             output.note("the key is replaced already; continuing with the choices of that review");

@@ -7,9 +7,7 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.TrackerClient;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -46,7 +44,7 @@ final class ArtifactActions {
             PeerName writer = Names.parse(name);
             boolean isDisabled = change == Change.DISABLE;
             Reference artifact = parse(reference);
-            tracker(operator, "admin writer")
+            operator.tracker()
                     .artifacts()
                     .setWriterDisabled(Objects.requireNonNull(artifact.owner()), artifact.name(), writer, isDisabled);
             output().done((isDisabled ? "disabled " : "enabled ") + writer + " as a writer of " + artifact);
@@ -79,17 +77,12 @@ final class ArtifactActions {
         void runAs(Operator operator) throws IOException, AgentException, InterruptedException {
             Reference artifact = parse(reference);
             Pruning.requireValid(keep);
-            Pruning.Versions versions = new AtTracker(
-                    tracker(operator, "admin prune"), Objects.requireNonNull(artifact.owner()), artifact.name());
+            Pruning.Versions versions =
+                    new AtTracker(operator.tracker(), Objects.requireNonNull(artifact.owner()), artifact.name());
             Pruning pruning = new Pruning(invocation(), artifact, keep, versions);
             if (dryRun) pruning.preview();
             else pruning.run(yes);
         }
-    }
-
-    private static TrackerClient tracker(Operator operator, String action) throws IOException, AgentException {
-        TrackerProblems.requireFeature(operator.tracker(), TrackerFeature.SUCCESSIONS, action);
-        return operator.tracker();
     }
 
     private static Reference parse(String text) {

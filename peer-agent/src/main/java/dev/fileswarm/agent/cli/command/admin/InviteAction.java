@@ -10,10 +10,8 @@ import dev.fileswarm.agent.cli.values.Labels;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.agent.tracker.machine.Invitation;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -91,7 +89,6 @@ final class InviteAction extends AdminAction {
 
     private Invitation.Issued inviteSuccessor(Operator operator, PeerName name, Invitation.Terms terms)
             throws IOException, AgentException {
-        TrackerProblems.requireFeature(operator.tracker(), TrackerFeature.SUCCESSIONS, "--replace");
         boolean isBanned = operator.require(name).member().banned();
         Invitation.Issued issued = operator.client().invite(terms);
         output().note(Advice.of("the holder of this link takes over " + name + " and its artifacts, in a new home: ")

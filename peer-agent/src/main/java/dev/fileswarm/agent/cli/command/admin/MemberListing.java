@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -126,8 +125,7 @@ final class MemberListing extends AdminAction {
                     free(machine),
                     Cells.list(machine.subscriptions()));
         }
-        String noMatch = output().wording("no machine matches", "no member matches");
-        table.print(filter.isEmpty() && groups.isEmpty() ? "no machine has joined" : noMatch);
+        table.print(filter.isEmpty() && groups.isEmpty() ? "no machine has joined" : "no machine matches");
         long outdated = machines.stream().filter(Machine::outdated).count();
         if (outdated > 0)
             output().note(Count.of(outdated, "agent")
@@ -163,7 +161,7 @@ final class MemberListing extends AdminAction {
         machine.subscriptions().forEach(subscription -> field("subscribes", subscription));
         for (Machine.Report report : details.reports()) {
             String text = describe(report);
-            field("last report", output().wording(ReasonLines.cause(text), text));
+            field("last report", ReasonLines.cause(text));
         }
         output().result(RecordFields.of(details));
     }
@@ -200,9 +198,7 @@ final class MemberListing extends AdminAction {
     }
 
     private static String version(Machine machine) {
-        return machine.outdated()
-                ? Objects.requireNonNullElse(machine.agentVersion(), "<0.3.0") + " OLD"
-                : Cells.text(machine.agentVersion());
+        return machine.outdated() ? Cells.text(machine.agentVersion()) + " OLD" : Cells.text(machine.agentVersion());
     }
 
     private static String reachable(Machine machine) {

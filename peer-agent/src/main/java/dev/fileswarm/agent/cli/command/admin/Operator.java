@@ -16,7 +16,6 @@ import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.machine.Machine;
-import dev.fileswarm.protocol.TrackerFeature;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.InputStream;
@@ -96,19 +95,11 @@ final class Operator implements AutoCloseable {
                         CallPolicy.QUICK,
                         invocation::tellRetry);
         tracker = opened;
-        List<String> outdated;
         try {
-            outdated = opened.trackersWithout(TrackerFeature.MEMBERS);
+            opened.info();
         } catch (TrackerUnreachableException e) {
             if (local == null || isOverridden) throw e;
             throw local.notReady(String.valueOf(e.getMessage()));
-        }
-        if (!outdated.isEmpty()) {
-            throw new CommandFailure(
-                    ErrorCode.TRACKER_TOO_OLD,
-                    "the tracker at " + outdated.getFirst() + " has no invitations or groups",
-                    "it is older than version 0.3.0, and would ignore a revocation",
-                    "upgrade every tracker of the cluster");
         }
         opened.useToken(token);
         return opened;
@@ -120,7 +111,7 @@ final class Operator implements AutoCloseable {
     }
 
     private static void requireStarted(TrackerFolder local) throws IOException {
-        if (local.isStarting()) throw local.notReady("it has not written its address there, as trackers from 0.3.0 do");
+        if (local.isStarting()) throw local.notReady("it has not written its address there");
     }
 
     private @Nullable TrackerFolder usualFolder() throws IOException {

@@ -35,7 +35,7 @@ record TrackerFolder(Path path) {
         return TrackerFile.OPERATOR_TOKEN.in(path);
     }
 
-    /** The addresses of the tracker's last start, the local one first. Empty for a tracker before 0.3.0. */
+    /** The addresses of the tracker's last start, the local one first.  */
     List<TrackerAddress> addresses() throws IOException {
         Path file = TrackerFile.ADDRESSES.in(path);
         try {

@@ -85,7 +85,7 @@ final class ArtifactRows {
                             "there are artifacts (pushed folders), which this output leaves out; add --artifacts to see them");
             return true;
         } catch (TrackerException e) {
-            return false; // the files have been answered, and an earlier tracker has no artifacts
+            return false; // the files have been answered
         }
     }
 

@@ -16,25 +16,21 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The files inside pushed folders that {@code search} finds. People get them unasked, and programs only if they ask. */
 @NullMarked
 record PathRows(Output output, boolean isShown, FoundPaths found) {
     private static final FoundPaths NONE = new FoundPaths(List.of(), null, 0);
-    private static final String TOO_OLD = "the tracker is too old to search inside pushed folders";
 
     /** Fails only if the paths were requested, so that a search for offers keeps its result. */
     static PathRows find(Command command, boolean isRequested, OfferFilter filter, int limit) throws IOException {
         Output output = command.output();
         boolean isShown = isRequested || output.isForPerson();
         try {
-            FoundPaths found = (isShown
-                            ? command.member().lookups().run(lookups -> lookups.paths(filter, limit))
-                            : probe(command, filter))
-                    .orElseThrow(() -> new CommandFailure(
-                            ErrorCode.TRACKER_TOO_OLD, TOO_OLD, "ask its operator to upgrade it, or omit --paths"));
+            FoundPaths found = isShown
+                    ? command.member().lookups().run(lookups -> lookups.paths(filter, limit))
+                    : probe(command, filter);
             return new PathRows(output, isShown, found);
         } catch (CommandFailure e) {
             CommandFailure failure = e.is(ErrorCode.NOT_SIGNED_IN)
@@ -51,7 +47,7 @@ record PathRows(Output output, boolean isShown, FoundPaths found) {
     }
 
     /** Looks for one match without signing in, which would show a stopped machine as online. */
-    private static Optional<FoundPaths> probe(Command command, OfferFilter filter) throws IOException {
+    private static FoundPaths probe(Command command, OfferFilter filter) throws IOException {
         return command.member().lookups().ranInAgent()
                 ? command.member().lookups().run(lookups -> lookups.paths(filter, 1))
                 : new ListingClient(command.invocation().tracker()).search(filter, 1);

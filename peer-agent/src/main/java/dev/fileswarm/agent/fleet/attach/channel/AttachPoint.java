@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * .attach/tag      the tag that the folder follows; exists while the folder is attachable
  * .attach/live     a link to the version whose hooks succeeded last
  * .attach/vN       exists from the first switch to a version until its deletion begins
- * .attach/health   exists if the agent takes health reports
+ * .attach/health   tells other programs that the agent takes health reports
  * .attach/socket
  * </pre>
  */
@@ -119,11 +119,6 @@ public record AttachPoint(Path folder) {
         delete("v" + version);
     }
 
-    /** An agent before 0.5.0 would close the connection at a health report. */
-    public boolean takesHealth() {
-        return Files.exists(file("health"));
-    }
-
     /** Makes the first version wait for the caller's health report, if the returned lock is held. */
     public FolderLock announceConsumer() {
         return FolderLock.tryShared(file(""));
@@ -141,7 +136,7 @@ public record AttachPoint(Path folder) {
 
     /** Replaces the socket. The modes of the folders above it decide who may connect. */
     public void bind(ServerSocketChannel listener) throws IOException {
-        if (!takesHealth()) Files.createFile(file("health"));
+        if (!Files.exists(file("health"))) Files.createFile(file("health"));
         delete("socket");
         withAddress(listener::bind);
         try {

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Message {
     int PROTOCOL = 1;
 
-    /** The reason with which every release refuses a line that it does not know. */
-    String UNKNOWN = "unknown message";
-
     /** What a consumer reports the health of. */
     enum Role {
         NONE,
@@ -63,7 +60,7 @@ public sealed interface Message {
      */
     record Result(long id, @Nullable String problem) implements Message {}
 
-    /** Sent after the hello and at each change, if the agent {@linkplain AttachPoint#takesHealth takes it}. */
+    /** Sent after the hello and at each change. */
     record HealthReport(Health health) implements Message {}
 
     /** The consumer ends, so the agent need not wait for it to reconnect. */
@@ -105,7 +102,7 @@ public sealed interface Message {
             case "health" -> new HealthReport(parseHealth(words));
             case "bye" -> new Bye();
             case "refused" -> new Refusal(text(words, 1));
-            default -> throw new ProtocolException(UNKNOWN);
+            default -> throw new ProtocolException("unknown message");
         };
     }
 

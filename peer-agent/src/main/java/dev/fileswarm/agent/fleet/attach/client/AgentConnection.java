@@ -39,19 +39,12 @@ final class AgentConnection implements AutoCloseable {
     @GuardedBy("this")
     private @Nullable Health health;
 
-    /** Whether the agent of that channel takes health reports. */
-    @GuardedBy("this")
-    private boolean takesHealth;
-
     private volatile boolean isClosed;
 
     // Used by the connection's thread only.
 
     private String lastWarning = "";
     private boolean announcesReconnection;
-
-    /** An agent that was downgraded has left its successor's word that it takes health reports. */
-    private boolean wasHealthRefused;
 
     AgentConnection(AttachPoint point, Supplier<Message.Hello> hello, Runnable onRequest, Attacher.Listener listener) {
         this.point = point;
@@ -80,10 +73,7 @@ final class AgentConnection implements AutoCloseable {
             while (true) {
                 switch (opened.read()) {
                     case Message.Request next -> set(opened, next);
-                    case Message.Refusal refusal -> {
-                        wasHealthRefused = refusal.reason().equals(Message.UNKNOWN);
-                        throw new ProtocolException(Printable.excerpt(refusal.reason()));
-                    }
+                    case Message.Refusal refusal -> throw new ProtocolException(Printable.excerpt(refusal.reason()));
                     case null, default -> throw new ProtocolException("unexpected message");
                 }
             }
@@ -97,23 +87,15 @@ final class AgentConnection implements AutoCloseable {
     }
 
     private synchronized void greet(MessageChannel opened) {
-        Message.Hello greeting = hello.get();
-        opened.send(greeting);
+        opened.send(hello.get());
         set(opened, null);
-        takesHealth = point.takesHealth() && !wasHealthRefused;
-        wasHealthRefused = false;
         report(health);
-        if (!takesHealth && greeting.role() != Message.Role.NONE)
-            listener.warn(
-                    "the agent of " + point.folder()
-                            + " is too old for health reports: a server that fails after its switch halts no rollout, and servers restart together; upgrade that agent");
     }
 
     /** Tells this agent and every later one. */
     synchronized void report(@Nullable Health next) {
         health = next;
-        if (channel != null && takesHealth && next != null)
-            sendUninterruptibly(channel, new Message.HealthReport(next));
+        if (channel != null && next != null) sendUninterruptibly(channel, new Message.HealthReport(next));
     }
 
     private void warnOnce(IOException cause) {

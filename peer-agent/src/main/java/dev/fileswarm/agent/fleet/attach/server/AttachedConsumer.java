@@ -97,7 +97,7 @@ final class AttachedConsumer {
         send(new Message.Request(nextId(), wanted, isRevert), nowNanos);
     }
 
-    /** Asks for a restart if its server is unhealthy. A consumer before 0.6.0 only answers. */
+    /** Asks for a restart if its server is unhealthy.  */
     void restartIfUnhealthy(long live, long nowNanos) {
         if (runsServer() && hasAnswered(live) && health != null && health.is(Health.Status.UNHEALTHY))
             send(new Message.Request(nextId(), live, /* isRevert= */ false, /* isRetry= */ true), nowNanos);

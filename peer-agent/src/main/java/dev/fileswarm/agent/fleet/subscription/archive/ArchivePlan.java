@@ -54,7 +54,7 @@ record ArchivePlan(
             history.moves().forEach(move -> others.add(move.version()));
         }
         Reference artifact = tags.keySet().iterator().next();
-        // The assignments may lack a tag, as when an earlier tracker of the cluster has answered.
+        // The assignments may lack a tag that was created since.
         if (subscription.followedTag().isEmpty())
             context.artifacts().lookup().tags(artifact).forEach(tag -> required.add(tag.version()));
         others.addAll(required);

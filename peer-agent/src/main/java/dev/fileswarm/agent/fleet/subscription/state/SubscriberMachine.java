@@ -484,9 +484,6 @@ public final class SubscriberMachine {
             show(Status.of(Cause.HOOK_RUNNING, wording.hookIsRunning(state.consumers())));
         else if (isThisTry)
             show(Status.of(Cause.DOWNLOADING, "starting with v" + change.version() + ", the last good version"));
-        // In batches the tracker names the hook. Before 0.5.0, it takes any reason to mean that the hook's place is
-        // free.
-        else if (goal.isInBatches()) show(Status.of(Cause.EARLIER_HOOK));
         else show(Status.of(Cause.EARLIER_HOOK, "the hook of v" + change.version() + " is still running"));
     }
 

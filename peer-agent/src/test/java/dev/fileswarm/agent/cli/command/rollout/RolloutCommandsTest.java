@@ -10,16 +10,13 @@ import dev.fileswarm.agent.cli.CommandLineRunner.Ran;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.ScriptedRollouts;
 import dev.fileswarm.agent.tracker.ScriptedRollouts.Step;
-import dev.fileswarm.protocol.TrackerFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
@@ -274,21 +271,6 @@ class RolloutCommandsTest {
                         .err())
                 .contains("fileswarm rollout promote anna/NAME");
         ok(anna, "rollout status NAME --wait --require canaries");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"--batch 2", "--canary 1 --pause", "--canary @gpu"})
-    void a_strategy_that_an_earlier_tracker_would_ignore_is_refused(String options) {
-        ok(anna, "push SOURCE NAME");
-        Set<TrackerFeature> all = homes.tracker().features;
-        homes.tracker().features = Set.of(TrackerFeature.AGENT_VERSION);
-        try {
-            for (String command : List.of("push SOURCE NAME ", "rollout start NAME:v1 ", "rollback NAME "))
-                assertThat(run(anna, command + options + " --json").err()).contains("tracker-too-old");
-        } finally {
-            homes.tracker().features = all;
-        }
-        assertThat(signed("latest")).isEqualTo(Map.of("previous", "1"));
     }
 
     @ParameterizedTest
@@ -716,18 +698,6 @@ class RolloutCommandsTest {
 
         assertThat(run(ben, command).status()).isEqualTo(4);
         assertThat(fails(command, "rollout-halted").err()).contains("rolled back to v1");
-    }
-
-    @Test
-    void a_tracker_that_would_ignore_a_soak_is_refused() {
-        Set<TrackerFeature> all = homes.tracker().features;
-        homes.tracker().features = EnumSet.complementOf(EnumSet.of(TrackerFeature.SOAK));
-        try {
-            for (String command : List.of("push SOURCE NAME", "rollout start NAME", "tag NAME stable"))
-                assertThat(run(anna, command + " --canary 1 --soak 1m").err()).contains("too old for --soak");
-        } finally {
-            homes.tracker().features = all;
-        }
     }
 
     @Test

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
-import dev.fileswarm.protocol.TrackerFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -119,21 +117,6 @@ class PrivateOffersTest {
 
         succeed(anna, "writers", "plan-4", "add", "carl");
         assertThat(offer("plan", "ben").out()).contains("anna/plan-5");
-    }
-
-    @Test
-    void a_tracker_without_readers_gets_nothing(@TempDir Path folder) throws Exception {
-        AgentHomes earlier = new AgentHomes(folder);
-        earlier.tracker().features = EnumSet.complementOf(EnumSet.of(TrackerFeature.READERS));
-        try {
-            CommandLineRunner eve = earlier.online("eve");
-            var ran = eve.run("offer", write("draft", "draft").toString(), "--readers", "@lab");
-
-            assertThat(ran.err()).contains("too old for private artifacts");
-            assertThat(eve.run("shares").out()).doesNotContain("draft");
-        } finally {
-            earlier.stop();
-        }
     }
 
     private CommandLineRunner answering(String answer) {

@@ -11,7 +11,6 @@ import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Health;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,17 +18,13 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Needs(Ability.SUBSCRIPTIONS)
 class AgentConnectionTest implements Attacher.Listener {
     private final List<String> warnings = new CopyOnWriteArrayList<>();
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void an_earlier_agent_gets_no_health_and_the_user_is_warned(boolean wasDowngraded, @TempDir Path folder)
-            throws Exception {
+    @Test
+    void every_agent_gets_the_health_and_a_refusal_is_told(@TempDir Path folder) throws Exception {
         AttachPoint point = new AttachPoint(folder);
         point.enable(Reference.parse("anna/app"));
         Message.Hello hello = new Message.Hello("web", 1, 60, Message.Role.SERVER, 25);
@@ -37,23 +32,17 @@ class AgentConnectionTest implements Attacher.Listener {
         try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
                 AgentConnection consumer = new AgentConnection(point, () -> hello, () -> {}, this)) {
             point.bind(listener);
-            if (!wasDowngraded) Files.delete(folder.resolve(".attach/health"));
             consumer.report(health);
             consumer.start();
-            if (wasDowngraded) {
-                try (MessageChannel agent = new MessageChannel(listener.accept())) {
-                    assertThat(List.of(agent.read(), agent.read()))
-                            .containsExactly(hello, new Message.HealthReport(health));
-                    agent.send(new Message.Refusal("unknown message"));
-                }
+            try (MessageChannel agent = new MessageChannel(listener.accept())) {
+                assertThat(List.of(agent.read(), agent.read()))
+                        .containsExactly(hello, new Message.HealthReport(health));
+                agent.send(new Message.Refusal("too many consumers"));
             }
             try (MessageChannel agent = new MessageChannel(listener.accept())) {
-                agent.send(new Message.Request(1, 1, false));
-                assertThat(consumer.awaitRequest(Duration.ofSeconds(30))).isPresent();
-                consumer.answer(1, Optional.empty());
-
-                assertThat(List.of(agent.read(), agent.read())).containsExactly(hello, new Message.Result(1, null));
-                assertThat(warnings.getLast()).contains("too old for health reports");
+                assertThat(List.of(agent.read(), agent.read()))
+                        .containsExactly(hello, new Message.HealthReport(health));
+                assertThat(warnings.getLast()).contains("too many consumers");
             }
         }
     }
