@@ -1,7 +1,7 @@
 """The part of a recording with running syncs. ines owns three synced folders, and jon is a writer of each.
 
-thesis  v2 has changed the draft and deleted a file, and v4 has added jon's conflict copy of the notes. jon has the budget
-        open, so its change in v5 is deferred. The reader lena has a file of her own, and a conflict copy of the draft.
+thesis  v2 has changed the draft and deleted a file, and v4 has added jon's conflict copy of the notes. jon has the
+        budget open, so its change in v5 is deferred. The reader lena has a new file and a conflict copy of the draft.
 plans   kai has pushed v2, and has been offline since. ines has pushed v3 past that version.
 photos  jon has deleted every file, and his sync holds that deletion.
 """

@@ -39,7 +39,8 @@ public enum ReleasedTracker {
     FIFTH("0fa25e44"),
     SIXTH("0f416fab"),
     SEVENTH("f0529e2b"),
-    EIGHTH("f8b64eb8");
+    EIGHTH("f8b64eb8"),
+    NINTH("e9d27d72");
 
     private final String commit;
 

@@ -19,7 +19,8 @@ enum Release {
     FIFTH("0fa25e44"),
     SIXTH("0f416fab"),
     SEVENTH("f0529e2b"),
-    EIGHTH("f8b64eb8");
+    EIGHTH("f8b64eb8"),
+    NINTH("e9d27d72");
 
     /** Each test restores hundreds of files, so the archives stay open. */
     private static final Map<Release, ZipFile> OPEN_PEERS = new ConcurrentHashMap<>();

@@ -10,6 +10,9 @@ import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -24,6 +27,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -33,8 +37,10 @@ import java.util.stream.Stream;
 import mockwebserver3.MockResponse;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs today's commands and agents in the homes that a release wrote.
@@ -149,6 +155,45 @@ final class ReleasedCluster {
 
     private static JsonNode page(List<?> items) {
         return JsonMapper.shared().valueToTree(Map.of("items", items));
+    }
+
+    /**
+     * Loads an artifact's recorded versions into the tracker, which from then on answers for them itself and takes new ones. Each version
+     * must have been pushed to the tag {@code latest}.
+     */
+    void acceptPushes(String owner, String name) throws IOException, InterruptedException {
+        String artifact = "/api/v1/artifacts/" + owner + "/" + name;
+        String rollout = "/api/v1/rollouts/" + owner + "/" + name + "/latest";
+        JsonMapper json = JsonMapper.shared();
+        tracker.artifacts.setWriters(
+                owner, name, json.convertValue(recorded(artifact + "/writers"), new TypeReference<>() {}));
+        List<JsonNode> moves =
+                recorded(rollout + "/moves").required("items").valueStream().toList();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            for (JsonNode move : moves.reversed()) {
+                ObjectNode version = recorded(artifact + "/versions/" + join(move, "version"))
+                        .remove(List.of("owner", "ownerKey", "name", "completeCopies"));
+                version.set(
+                        "tag",
+                        move.asObject()
+                                .retain("counter", "attributes", "signature")
+                                .put("name", "latest"));
+                HttpRequest push = HttpRequest.newBuilder(URI.create(tracker.url() + artifact + "/versions"))
+                        .header("Authorization", "Bearer recorded")
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(version.toString()))
+                        .build();
+                HttpResponse<String> response = client.send(push, HttpResponse.BodyHandlers.ofString());
+                assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+            }
+        }
+        answers.keySet()
+                .removeIf(path ->
+                        path.startsWith(rollout) || (path.startsWith(artifact + "/") && !path.endsWith("/readers")));
+    }
+
+    private ObjectNode recorded(String path) {
+        return Objects.requireNonNull(answers.get(path), path).deepCopy().asObject();
     }
 
     /** Replaces the assignments, which are finn's at first, for all agents. */

@@ -1,0 +1,167 @@
+package dev.fileswarm.agent.compatibility;
+
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.fields;
+import static dev.fileswarm.agent.compatibility.ReleasedCluster.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.fileswarm.agent.platform.Ability;
+import dev.fileswarm.agent.platform.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import tools.jackson.databind.JsonNode;
+
+/** Today's agents continue the syncs that a release was running. See tests/compatibility/syncs.py. */
+@ParameterizedClass
+@Execution(ExecutionMode.CONCURRENT)
+@Releases(from = Release.NINTH)
+@Needs(Ability.FILE_MODES)
+class ReleasedSyncsTest {
+    private static final String CONFLICT_COPY = "notes (conflict from jon)";
+
+    @TempDir
+    Path folder;
+
+    @Parameter
+    Release release;
+
+    private ReleasedCluster cluster;
+
+    @BeforeEach
+    void restore() throws Exception {
+        cluster = new ReleasedCluster(release, folder, "ines", "jon", "kai", "lena");
+        for (String name : List.of("thesis", "plans", "photos")) cluster.acceptPushes("ines", name);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        cluster.stop();
+    }
+
+    @Test
+    void a_reader_receives_a_new_version_and_keeps_its_own_files_to_itself() throws IOException {
+        cluster.startAgent("ines");
+        cluster.startAgent("lena");
+        assertThat(join(awaitSync("lena", "thesis", "current 5"), "sync")).isEqualTo("reader");
+
+        Files.writeString(folder.resolve("ines/thesis/draft"), "draft 3");
+
+        awaitSync("lena", "thesis", "current 6");
+        assertThat(folder.resolve("lena/thesis/draft")).hasContent("draft 3");
+        assertThat(folder.resolve("lena/thesis/draft (conflict, lena)")).hasContent("draft by lena");
+        assertThat(folder.resolve("lena/thesis/remarks")).hasContent("only for lena");
+        assertThat(folder.resolve("ines/thesis").toFile().list())
+                .containsExactlyInAnyOrder("budget", "draft", "notes", CONFLICT_COPY);
+    }
+
+    @Test
+    void a_conflict_copy_is_listed_until_another_writer_deletes_it() throws IOException {
+        cluster.startAgent("ines");
+        cluster.startAgent("jon");
+        await().untilAsserted(() -> assertThat(conflictsOf("ines")).containsExactly(CONFLICT_COPY));
+        assertThat(folder.resolve("ines/thesis/notes")).hasContent("notes by ines");
+        assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).hasContent("notes by jon");
+
+        Files.delete(folder.resolve("jon/thesis").resolve(CONFLICT_COPY));
+
+        awaitSync("ines", "thesis", "current 6");
+        assertThat(conflictsOf("ines")).isEmpty();
+        assertThat(folder.resolve("ines/thesis").resolve(CONFLICT_COPY)).doesNotExist();
+    }
+
+    /** No other machine is online, so the new bytes can only come from jon's home. */
+    @Test
+    void a_deferred_file_arrives_and_its_former_content_is_not_pushed() {
+        assertThat(folder.resolve("jon/thesis/budget")).hasContent("budget 1");
+
+        cluster.startAgent("jon");
+
+        await().untilAsserted(
+                        () -> assertThat(folder.resolve("jon/thesis/budget")).hasContent("budget 2"));
+        awaitSync("jon", "thesis", "current 5");
+        assertThat(folder.resolve("jon/thesis").toFile().list())
+                .containsExactlyInAnyOrder("budget", "draft", "notes", CONFLICT_COPY);
+    }
+
+    @Test
+    void the_changes_of_a_skipped_version_are_merged_when_its_machine_is_back() {
+        cluster.startAgent("ines");
+        awaitSync("ines", "plans", "current 3");
+        assertThat(folder.resolve("ines/plans/spring")).hasContent("spring 1");
+
+        cluster.startAgent("kai");
+
+        for (String peer : List.of("ines", "kai")) {
+            awaitSync(peer, "plans", "current 4");
+            Path plans = folder.resolve(peer).resolve("plans");
+            assertThat(plans.toFile().list()).containsExactlyInAnyOrder("autumn", "spring");
+            assertThat(plans.resolve("spring")).hasContent("spring by kai");
+            assertThat(plans.resolve("autumn")).hasContent("autumn by ines");
+        }
+    }
+
+    @Test
+    void a_deletion_stays_held_until_a_push_confirms_it() {
+        cluster.startAgent("ines");
+        cluster.startAgent("jon");
+
+        assertThat(join(awaitSync("jon", "photos", "held 1"), "problem")).contains("has no files");
+        awaitSync("ines", "photos", "current 1");
+        assertThat(folder.resolve("ines/photos").toFile().list()).containsExactlyInAnyOrder("beach", "hills");
+
+        cluster.run("jon", "push", "photos", "ines/photos", "--allow-empty");
+
+        for (String peer : List.of("ines", "jon")) awaitSync(peer, "photos", "current 2");
+        assertThat(folder.resolve("ines/photos")).isEmptyDirectory();
+    }
+
+    @Test
+    void the_history_is_listed_and_a_restored_file_reaches_another_machine() {
+        cluster.startAgent("ines");
+        cluster.startAgent("lena");
+        assertThat(awaitSync("ines", "thesis", "current 5").required("recent").valueStream())
+                .extracting(change -> join(change, "version") + " " + change.required("by"))
+                .startsWith("5 [\"ines\"]", "4 [\"jon\"]", "3 [\"ines\"]", "2 [\"ines\"]");
+        assertThat(fields(cluster.run("ines", "versions", "ines/thesis/outline"), "revision", "version", "change"))
+                .containsExactly("2 removed", "1 added");
+
+        cluster.run("ines", "get", "--history", "ines/thesis:v1/outline", "--into", "thesis");
+
+        awaitSync("lena", "thesis", "current 6");
+        assertThat(folder.resolve("lena/thesis/outline")).hasContent("outline 1");
+    }
+
+    private List<String> conflictsOf(String peer) {
+        return sync(peer, "thesis")
+                .required("conflicts")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
+    }
+
+    private JsonNode awaitSync(String peer, String name, String stateAndVersion) {
+        return await().until(
+                        () -> sync(peer, name),
+                        sync -> join(sync, "state", "version").equals(stateAndVersion));
+    }
+
+    private JsonNode sync(String peer, String name) {
+        return cluster.run(peer, "status")
+                .getLast()
+                .required("watches")
+                .valueStream()
+                .filter(watch -> join(watch, "artifact").equals("ines/" + name))
+                .findFirst()
+                .orElseThrow();
+    }
+}
