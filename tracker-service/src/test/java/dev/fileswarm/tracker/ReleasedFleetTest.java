@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import static dev.fileswarm.protocol.Releases.OLDEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -66,9 +68,9 @@ class ReleasedFleetTest {
 
     @Test
     void an_invitation_admits_on_its_terms_for_its_one_remaining_use() {
-        invitation("gpu").join("lena");
+        invitation("gpu").join("newcomer");
 
-        assertThat(show(operator.get("/api/v1/members/lena").is(200).json(), "member/groups/0", "member/site"))
+        assertThat(show(operator.get("/api/v1/members/newcomer").is(200).json(), "member/groups/0", "member/site"))
                 .isEqualTo("gpu berlin");
         invitation("gpu").redeem("late").isProblem(403, "invitation-used-up");
     }
@@ -119,14 +121,11 @@ class ReleasedFleetTest {
     }
 
     @Test
-    void the_paused_rollout_is_promoted_and_continues_the_history_and_the_audit_log() {
+    void the_paused_rollout_is_promoted_and_continues_the_history_and_the_audit_log() throws GeneralSecurityException {
         TestRollout rollout =
                 new TestRollout(TestPeer.unregistered(tracker.api(), "hana"), "service", 3, lastCounter("service"));
-        for (String name : List.of("ivan", "jill"))
-            member(name)
-                    .post("/api/v1/peers/" + name + "/heartbeat", Api.body())
-                    .is(200);
-        Api jill = member("jill");
+        signInAfterUpgrade("ivan");
+        Api jill = signInAfterUpgrade("jill");
         assertThat(items(jill, "/api/v1/assignments", "phase", "maySwitch")).containsExactly("paused false");
 
         member("hana").post(rollout.path() + "/promote", null).is(200);
@@ -171,6 +170,20 @@ class ReleasedFleetTest {
         assertThat(items(member, "/api/v1/artifacts", "name"))
                 .contains("service")
                 .doesNotContain("secret");
+    }
+
+    /** The member's recorded session is refused until it has signed in with its stored key and a newer version. */
+    private Api signInAfterUpgrade(String name) throws GeneralSecurityException {
+        String heartbeat = "/api/v1/peers/" + name + "/heartbeat";
+        member(name).post(heartbeat, Api.body()).isProblem(403, "agent-too-old");
+        TestPeer peer = TestPeer.withKeys(tracker.api(), name, release.keys(name + "/home/key"));
+        Map<String, Object> request =
+                peer.signIn("sign-in", peer.challenge("sign-in").is(201), 0, 0);
+        request.put("agentVersion", OLDEST);
+        Api upgraded = tracker.api()
+                .as(tracker.api().post("/api/v1/sessions", request).is(201).text("token"));
+        upgraded.post(heartbeat, Api.body()).is(200);
+        return upgraded;
     }
 
     /** Uses the token in the member's recorded home. */

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker;
 
+import static dev.fileswarm.protocol.Releases.OLDEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,12 +13,20 @@ import dev.fileswarm.tracker.startup.data.DataFolder;
 import dev.fileswarm.tracker.startup.data.OperatorToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
@@ -59,6 +68,24 @@ public enum ReleasedTracker {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Decodes the blocks of a PEM text. */
+    public static List<byte[]> pem(String text) {
+        return Pattern.compile("-----BEGIN [A-Z ]+-----([^-]+)")
+                .matcher(text)
+                .results()
+                .map(block -> Base64.getMimeDecoder().decode(block.group(1)))
+                .toList();
+    }
+
+    /** A home's file has the private key and then the public one, as PEM. */
+    public KeyPair keys(String file) throws GeneralSecurityException {
+        List<byte[]> blocks = pem(new String(peerFile(file), StandardCharsets.US_ASCII));
+        KeyFactory keys = KeyFactory.getInstance("Ed25519");
+        return new KeyPair(
+                keys.generatePublic(new X509EncodedKeySpec(blocks.getLast())),
+                keys.generatePrivate(new PKCS8EncodedKeySpec(blocks.getFirst())));
     }
 
     /** By collection: an object with the arrays "indexes" and "documents". */
@@ -108,6 +135,7 @@ public enum ReleasedTracker {
         JsonNode exchanges = Api.JSON.readTree(fixture("exchanges.json"));
         assertThat(exchanges).isNotEmpty();
         for (JsonNode exchange : exchanges) {
+            if (!exchange.required("method").asString().equals("GET")) markAsUpgraded(tracker, exchange);
             // A tracker indexes its listings in the background after a start.
             if (exchange.required("path").asString().startsWith("/api/v1/paths"))
                 await().atMost(Duration.ofSeconds(30))
@@ -118,14 +146,32 @@ public enum ReleasedTracker {
         }
     }
 
-    private static void assertRespondsAsReleased(TestTracker tracker, JsonNode exchange) {
-        Api.Answer answer = tracker.api()
+    /**
+     * The tracker refuses the heartbeat of an agent that has reported an old version. Only that version is then replaced in the store,
+     * because a new sign-in would also replace the session, which the remaining requests read.
+     */
+    private static void markAsUpgraded(TestTracker tracker, JsonNode exchange) {
+        if (!(exchange.get("response") instanceof ObjectNode response && response.has("agentVersion"))) return;
+        if (exchange.required("path").asString().endsWith("/heartbeat")) {
+            send(tracker, exchange).isProblem(403, "agent-too-old");
+            TestPeer.unregistered(tracker.api(), exchange.required("caller").asString())
+                    .recordVersion(tracker, OLDEST);
+        }
+        response.put("agentVersion", OLDEST);
+    }
+
+    private static Api.Answer send(TestTracker tracker, JsonNode exchange) {
+        return tracker.api()
                 .as(exchange.required("token").asString())
                 .send(
                         exchange.required("method").asString(),
                         exchange.required("path").asString(),
-                        exchange.hasNonNull("body") ? exchange.get("body") : null)
-                .is(exchange.required("status").asInt());
+                        exchange.hasNonNull("body") ? exchange.get("body") : null);
+    }
+
+    private static void assertRespondsAsReleased(TestTracker tracker, JsonNode exchange) {
+        Api.Answer answer =
+                send(tracker, exchange).is(exchange.required("status").asInt());
         JsonNode released = exchange.required("response");
         // A rollout has this field only in the first seconds after a tracker's start.
         released.findParents("recovering").forEach(rollout -> ((ObjectNode) rollout).remove("recovering"));

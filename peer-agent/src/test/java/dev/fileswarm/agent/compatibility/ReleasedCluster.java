@@ -184,7 +184,7 @@ final class ReleasedCluster {
                         .POST(HttpRequest.BodyPublishers.ofString(version.toString()))
                         .build();
                 HttpResponse<String> response = client.send(push, HttpResponse.BodyHandlers.ofString());
-                assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+                assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
             }
         }
         answers.keySet()

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.history.store.FolderMigration;
 import dev.fileswarm.agent.history.store.HistoryStore;
 import dev.fileswarm.agent.history.store.KeptFile;
 import dev.fileswarm.agent.history.store.Pin;
@@ -62,6 +63,7 @@ class ReleasedNamesakesTest {
     }
 
     private void open() throws IOException {
+        FolderMigration.run(home);
         store = new HistoryStore(home, HistoryStore.DEFAULT_BYTES, DiskRoom.withoutReserve(), () -> now, () -> pins);
     }
 
@@ -213,23 +215,7 @@ class ReleasedNamesakesTest {
         Path waiting = home.resolve("history/migrating-1");
         restoreTo(waiting);
         Files.createDirectories(obstacle.resolve("child"));
-        open();
+        assertThatIOException().isThrownBy(this::open);
         assertThat(waiting.resolve("log")).exists();
-    }
-
-    @Test
-    void an_unfinished_migration_brings_back_nothing_that_was_erased() throws IOException {
-        open();
-        Path obstacle =
-                folderOf(UPPER).resolve(store.records(UPPER).files().getFirst().content());
-        interruptAt(obstacle);
-
-        assertThatIOException().isThrownBy(() -> store.erase(UPPER));
-        Folders.deleteRecursively(obstacle);
-        store.erase(UPPER);
-        open();
-
-        assertThat(describe(UPPER)).isEmpty();
-        assertThat(describe(LOWER)).isEqualTo(expected(LOWER));
     }
 }

@@ -54,8 +54,8 @@ class PrivateArtifactsTest {
     private PrivateCluster cluster;
     private RestPeer stranger;
 
-    /** A reader and writer that signs in without a version, as agents of both earlier releases do. */
-    private RestPeer earlier;
+    /** A reader and writer that signs in without a version, as a REST client does. */
+    private RestPeer client;
 
     private Path followed;
     private JsonNode version;
@@ -64,7 +64,7 @@ class PrivateArtifactsTest {
     void publish(@TempDir Path folder) throws Exception {
         cluster = new PrivateCluster(folder);
         stranger = new RestPeer(cluster.network.trackerUrl(), "stranger", "");
-        earlier = RestPeer.registerWithKey(cluster.network.trackerUrl(), "earlier", Map.of());
+        client = RestPeer.registerWithKey(cluster.network.trackerUrl(), "client", Map.of());
         for (String machine : machines()) cluster.start(machine, "--private", REFERENCE);
         cluster.operator.send("PUT", "/members/reader/groups/gpu", null);
         Fileswarm anna = cluster.anna;
@@ -77,12 +77,11 @@ class PrivateArtifactsTest {
         cluster.subscribe("removed", "anna/*");
         cluster.subscribe("nonreader", "anna/*");
         cluster.subscribe("otherreader", "anna/*");
-        anna.run("push", cluster.source(SECRET, "v1"), SECRET, "--readers", "@gpu,removed,earlier", "--wait")
+        anna.run("push", cluster.source(SECRET, "v1"), SECRET, "--readers", "@gpu,removed,client", "--wait")
                 .expect(0);
-        anna.run("writers", SECRET, "add", "earlier").expect(0);
+        anna.run("writers", SECRET, "add", "client").expect(0);
         anna.run("readers", SECRET, "remove", "removed").expect(0);
         anna.run("push", cluster.source(SECRET, "v2"), SECRET, "--wait").expect(0);
-        earlier.subscribeToAllOf("anna");
         await().until(() -> answer(cluster.operator, "GET", "/paths", null).contains(SECRET));
         version = cluster.operator.send("GET", "/artifacts/" + REFERENCE + "/versions/2", null);
     }
@@ -130,7 +129,7 @@ class PrivateArtifactsTest {
                     assertThat(toReader).startsWith("403");
                 } else {
                     assertThat(toReader).startsWith("200").isNotEqualTo(ask.apply(cluster.rest("reader"), MISSING));
-                    assertThat(ask.apply(earlier, SECRET)).startsWith("403").contains("upgrade");
+                    assertThat(ask.apply(client, SECRET)).startsWith("200");
                 }
             }
             case LISTS -> checkList(template);
@@ -168,8 +167,7 @@ class PrivateArtifactsTest {
 
     private void checkList(String query) {
         assertThat(answer(cluster.rest("reader"), "GET", query, null)).contains(SECRET);
-        for (RestPeer outsider :
-                Stream.concat(restOutsiders().stream(), Stream.of(earlier)).toList()) {
+        for (RestPeer outsider : restOutsiders()) {
             String body = outsider.request("GET", query, null).body();
             byte[] cursor = Base64.getUrlDecoder()
                     .decode(PrivateCluster.JSON.readTree(body).path("next").asString(""));
@@ -182,11 +180,9 @@ class PrivateArtifactsTest {
     @Test
     void events() throws Exception {
         // Its own session has no agent that uses the stream.
-        RestPeer watcher =
-                RestPeer.registerWithKey(cluster.network.trackerUrl(), "watcher", Map.of("agentVersion", "0.3.0"));
+        RestPeer watcher = RestPeer.registerWithKey(cluster.network.trackerUrl(), "watcher", Map.of());
         watcher.subscribeToAllOf("anna");
         assertThat(eventsOfARetry(watcher)).doesNotContain(SECRET);
-        assertThat(eventsOfARetry(earlier)).doesNotContain(SECRET);
 
         cluster.anna.run("readers", "unrelated", "add", "watcher").expect(0);
         assertThat(eventsOfARetry(watcher)).doesNotContain(SECRET);
@@ -238,10 +234,8 @@ class PrivateArtifactsTest {
                     cluster.network.folder("srv").resolve(outsider + "-anna--/wide-open/current/weights"), "public");
         }
 
-        earlier.send("POST", "/peers/earlier/heartbeat", null);
         JsonNode subscribers = cluster.operator.send("GET", "/rollouts/" + REFERENCE + "/latest/subscribers", null);
-        assertThat(subscribers.findValuesAsString("peer")).containsExactly("earlier", "reader");
-        assertThat(subscribers.at("/items/0/reason").asString()).contains("upgrade");
+        assertThat(subscribers.findValuesAsString("peer")).containsExactly("reader");
         assertThat(cluster.operator
                         .send("GET", "/artifacts/" + REFERENCE + "/sequence", null)
                         .path("lastNumber")

@@ -24,20 +24,15 @@ import dev.fileswarm.tracker.startup.mongo.MongoUri;
 import dev.fileswarm.tracker.startup.mongo.StoreAccess;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPair;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,7 +82,7 @@ class ReleasedBackupTest {
                 TestTracker tracker = release.startOn(store.connectionString() + "/" + MongoUri.DEFAULT_DATABASE)) {
             release.assertRespondsAsReleased(tracker);
 
-            TestPeer former = TestPeer.withKeys(tracker.api(), "rita", keys(release, "rita/former/key"));
+            TestPeer former = TestPeer.withKeys(tracker.api(), "rita", release.keys("rita/former/key"));
             former.signIn(0, 0).isProblem(403, "bad-signature");
             former.named("alias").register(0, 0).isProblem(403, "banned");
             String formerToken = Api.JSON
@@ -99,7 +94,7 @@ class ReleasedBackupTest {
                     .delete(TestVersion.path("rita", "journal"))
                     .isProblem(401, "not-signed-in");
 
-            TestPeer rita = TestPeer.withKeys(tracker.api(), "rita", keys(release, "rita/home/key"));
+            TestPeer rita = TestPeer.withKeys(tracker.api(), "rita", release.keys("rita/home/key"));
             rita.signIn(0, 0).is(201);
             TestVersion next = TestVersion.of(rita, "journal", 4);
             String counter =
@@ -130,30 +125,15 @@ class ReleasedBackupTest {
     }
 
     private static void assertKeyFitsCertificate(DataFolder data) throws GeneralSecurityException {
-        byte[] certificate = pem(data.readSecret(TrackerFile.CERTIFICATE)).getFirst();
-        byte[] key = pem(data.readSecret(TrackerFile.PRIVATE_KEY)).getFirst();
+        byte[] certificate =
+                ReleasedTracker.pem(data.readSecret(TrackerFile.CERTIFICATE)).getFirst();
+        byte[] key =
+                ReleasedTracker.pem(data.readSecret(TrackerFile.PRIVATE_KEY)).getFirst();
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)));
         byte[] signed = signature.sign();
         signature.initVerify(
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate)));
         assertThat(signature.verify(signed)).isTrue();
-    }
-
-    private static List<byte[]> pem(String text) {
-        return Pattern.compile("-----BEGIN [A-Z ]+-----([^-]+)")
-                .matcher(text)
-                .results()
-                .map(block -> Base64.getMimeDecoder().decode(block.group(1)))
-                .toList();
-    }
-
-    /** A home's file has the private key and then the public one, as PEM. */
-    private static KeyPair keys(ReleasedTracker release, String file) throws GeneralSecurityException {
-        List<byte[]> blocks = pem(new String(release.peerFile(file), StandardCharsets.US_ASCII));
-        KeyFactory keys = KeyFactory.getInstance("Ed25519");
-        return new KeyPair(
-                keys.generatePublic(new X509EncodedKeySpec(blocks.getLast())),
-                keys.generatePrivate(new PKCS8EncodedKeySpec(blocks.getFirst())));
     }
 }
