@@ -159,7 +159,7 @@ final class WriterJob implements AutoCloseable {
         return settings;
     }
 
-    /** The name is random even if the invitation is not ephemeral, because earlier agents refuse a reused one. */
+    /** The name is random, so that jobs can run side by side. */
     private int join(Home home) {
         String name = "job-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         List<String> arguments = new ArrayList<>(home.words());

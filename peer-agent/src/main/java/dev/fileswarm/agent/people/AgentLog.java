@@ -24,18 +24,14 @@ import java.util.function.Function;
  */
 public final class AgentLog implements PoolListener {
     private final Consumer<Advice> lines;
-    private final boolean isOnTerminal;
+
     private volatile Function<ContentId, String> names = ContentId::shortForm;
     private volatile Notices notices;
 
     /** @param lines takes each line; called on several threads */
     public AgentLog(Consumer<Advice> lines) {
-        this(lines, false);
-    }
 
-    public AgentLog(Consumer<Advice> lines, boolean isOnTerminal) {
         this.lines = lines;
-        this.isOnTerminal = isOnTerminal;
     }
 
     /** How contents are called here. */
@@ -93,13 +89,13 @@ public final class AgentLog implements PoolListener {
     }
 
     public void tell(Notice notice) {
-        lines.accept(NoticeLines.withoutTalk(notice, isOnTerminal));
+        lines.accept(NoticeLines.withoutTalk(notice));
         Notices kept = notices;
         if (kept != null) kept.add(notice);
     }
 
     private void tellInPassing(Notice notice) {
-        lines.accept(NoticeLines.withoutTalk(notice, isOnTerminal));
+        lines.accept(NoticeLines.withoutTalk(notice));
         Notices kept = notices;
         if (kept != null) kept.addInPassing(notice);
     }
@@ -120,7 +116,7 @@ public final class AgentLog implements PoolListener {
     /** Tells what came together, with what is to be kept beside it; see {@link Notices#addAll}. */
     void tellAll(Notices kept, List<? extends Notice> all, Map<String, String> values, Collection<String> dropped) {
         kept.addAll(all, values, dropped);
-        all.forEach(notice -> lines.accept(NoticeLines.withoutTalk(notice, isOnTerminal)));
+        all.forEach(notice -> lines.accept(NoticeLines.withoutTalk(notice)));
     }
 
     @Override

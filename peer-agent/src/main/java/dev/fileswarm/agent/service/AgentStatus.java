@@ -9,7 +9,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * @param tcpPort where peers reach it
  * @param udpPort where blocks reach it; null where it speaks no UDP
  * @param duplicateIdentity true if another agent runs with the same name and key; otherwise null
- * @param version null from an agent before 0.3.0
  */
 public record AgentStatus(
         String name,
@@ -25,4 +24,4 @@ public record AgentStatus(
         long pid,
         String home,
         @JsonInclude(JsonInclude.Include.NON_NULL) Boolean duplicateIdentity,
-        @JsonInclude(JsonInclude.Include.NON_NULL) String version) {}
+        String version) {}

@@ -135,7 +135,7 @@ public record FolderSurvey(Tags tags, Edits edits, Duration editsLimit) {
         }
     }
 
-    /** The status is null for a subscription's version, a deleted folder, and under an agent of 0.6.0 or earlier. */
+    /** The status is null for a subscription's version and for a deleted folder. */
     private record Folder(
             Key key, List<ServedTree> copies, @Nullable FolderStatus status) {
         Reference tag() {

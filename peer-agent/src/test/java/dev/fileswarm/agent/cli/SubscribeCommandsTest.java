@@ -49,7 +49,7 @@ class SubscribeCommandsTest {
         CommandLineRunner ben = homes.online("ben");
 
         assertThat(ben.run("subscribe", "anna/app", "--into", "srv", "--wait").out())
-                .contains("anna/app is live at v1 in " + into + "/current");
+                .contains("anna/app:v1 is live in " + into + "/current");
         assertThat(into.resolve("current/name")).hasContent("one");
         assertThat(ben.run("subscriptions").out()).containsPattern("anna/app +live +v1 +" + into);
 
@@ -250,7 +250,7 @@ class SubscribeCommandsTest {
                 .contains("\"leftovers\":[{\"folder\":\"" + left + "\",\"bytes\":4,\"inUse\":false");
         assertThat(ben.run("doctor").out())
                 .contains("note  subscribe  " + left + " is left over, with 4 B")
-                .doesNotContain("all is well");
+                .doesNotContain("No problems found");
     }
 
     @Test
@@ -286,11 +286,11 @@ class SubscribeCommandsTest {
     }
 
     @Test
-    void a_check_is_stored_where_earlier_releases_cannot_drop_it_and_may_be_a_setting() throws IOException {
+    void a_check_is_stored_and_may_be_a_setting() throws IOException {
         CommandLineRunner ben = homes.online("ben");
         AgentHomes.succeed(ben, "subscribe", "anna/app", "--into=srv", "--wait", "--check=test -e current/name");
         assertThat(ben.run("subscriptions", "--json").out()).contains("\"status\":\"healthy\"");
-        assertThat(ben.home().resolve("subscriptions.json")).content().contains("\"format\" : 3", "current/name");
+        assertThat(ben.home().resolve("subscriptions.json")).content().contains("current/name");
 
         CommandLineRunner carla = homes.registered("carla");
         configure(carla, "[[subscription]]\nartifact = 'anna/app'\ninto = '~/srv'\ncheck = './ask'\n");
@@ -312,10 +312,9 @@ class SubscribeCommandsTest {
     }
 
     @Test
-    void a_startup_check_is_stored_where_earlier_releases_cannot_drop_it_and_may_be_a_setting() throws IOException {
+    void a_startup_check_is_stored_and_may_be_a_setting() throws IOException {
         AgentHomes.succeed(anna, "subscribe", "anna/app", "--into=srv", "--check=true", "--startup-check=ls current");
         assertThat(anna.run("subscriptions", "--json").out()).contains("\"startupCheck\":\"ls current\"");
-        assertThat(anna.home().resolve("subscriptions.json")).content().contains("\"format\" : 4");
 
         CommandLineRunner ben = homes.registered("ben");
         Files.copy(anna.home().resolve("subscriptions.json"), ben.home().resolve("subscriptions.json"));

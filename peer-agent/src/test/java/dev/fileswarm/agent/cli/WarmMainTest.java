@@ -70,7 +70,7 @@ class WarmMainTest {
 
         assertThat(target).hasContent("first");
         assertThat(out).containsOnlyOnce("\"type\":\"result\"");
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("the agent has stopped; continuing");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("which has stopped; continuing");
     }
 
     @Test

@@ -233,7 +233,7 @@ class PrivateTalksTest {
         assertThat(bob.agent.fetch(patient, NOBODY).complete()).isTrue();
         assertThat(anna.await(Notice.ServeStarted.class)).isEqualTo(new Notice.ServeStarted("bob", "a.bin", content));
         assertThat(anna.await(Notice.ServeFinished.class).bytes()).isEqualTo(300_000);
-        assertThat(anna.lines).contains("bob fetches a.bin");
+        assertThat(anna.lines).contains("bob is downloading a.bin");
     }
 
     private interface Refused {

@@ -359,10 +359,10 @@ class BucketArchiveTest extends BucketScenario {
         startArchive("fresh", "--wait");
         assertThat(run("fresh", "doctor").expect(0).out())
                 .contains("does not serve: " + owner + "/model\n", "not a reader")
-                .doesNotContain("all is well");
+                .doesNotContain("No problems found");
         run(owner, "readers model add fresh").expect(0);
         awaitArchived("fresh", "v1");
-        assertThat(run("fresh", "doctor").out()).contains("all is well");
+        assertThat(run("fresh", "doctor").out()).contains("No problems found");
         run(owner, "rm file --yes").expect(0);
         eventually(() -> assertThat(run("fresh", "doctor").out()).contains("does not serve: " + owner + "/file\n"));
     }

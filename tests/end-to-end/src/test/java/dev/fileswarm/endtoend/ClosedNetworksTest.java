@@ -121,8 +121,7 @@ class ClosedNetworksTest {
         push.await("no path to office: .*subscribe a machine that both sides can reach");
         push.await("anna: no path");
         await().atMost(Fileswarm.TIMEOUT)
-                .untilAsserted(() -> assertThat(office.run("why").err()).contains("anna: no path", "open a port"));
-        assertThat(office.run("why").out().lines()).containsExactly("no downloads");
+                .untilAsserted(() -> assertThat(office.run("why").out()).contains("anna: no path", "open a port"));
 
         network.home("bridge")
                 .run(

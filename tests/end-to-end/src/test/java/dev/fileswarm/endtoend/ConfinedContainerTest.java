@@ -61,7 +61,7 @@ class ConfinedContainerTest {
             network.peer("anna");
 
             anna.run(subscribe).expect(0);
-            assertThat(anna.run("doctor").out()).contains("home").doesNotContain("WRONG home");
+            assertThat(anna.run("doctor").out()).contains("home").doesNotContain("FAIL  home");
             for (String secret : List.of("anna/key", "anna/session.json", "anna/config.toml", "host/tracker")) {
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(secret))))
                         .as(secret)

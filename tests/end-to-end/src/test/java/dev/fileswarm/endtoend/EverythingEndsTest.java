@@ -77,7 +77,7 @@ class EverythingEndsTest {
         network.home("ben").run("get", "first.bin", "--into", into.toString()).expect(0);
 
         network.tracker().kill();
-        anna.await("tracker is gone");
+        anna.await("tracker is unreachable");
 
         network.home("ben")
                 .run(

@@ -48,7 +48,7 @@ class LongLineTest {
                     ben.run("register", "ben").expect(0);
                     fetch(ben, into);
                     giver.await(
-                            "ben was given [0-9,]+ bytes of far.bin .* over UDP \\(loss [0-9.]+ %, round trip [0-9]+ ms\\)");
+                            "sent [0-9,]+ bytes of far.bin to ben .* over UDP \\(loss [0-9.]+ %, round trip [0-9]+ ms\\)");
                 }
             }
             assertThat(Files.mismatch(file, into.resolve("far.bin"))).isEqualTo(-1);

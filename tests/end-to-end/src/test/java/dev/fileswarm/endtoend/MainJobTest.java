@@ -102,7 +102,7 @@ class MainJobTest {
         awaitLine(
                 "mira",
                 "INFO  Upload of .* to milo ended after 16777216 bytes over UDP " + quality + " and 0 over TCP");
-        awaitLine("mira", "milo was given 16,777,216 bytes of logged.bin in [0-9.]+ s over UDP " + quality);
+        awaitLine("mira", "sent 16,777,216 bytes of logged.bin to milo in [0-9.]+ s over UDP " + quality);
     }
 
     private void awaitLine(String home, String pattern) {

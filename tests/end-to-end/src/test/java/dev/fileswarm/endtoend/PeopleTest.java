@@ -115,7 +115,7 @@ class PeopleTest {
         shell.type("BLOCK ben");
         shell.await("ben is already blocked");
         shell.type("unblock ben");
-        shell.await("ben is not blocked any more");
+        shell.await("unblocked ben");
         assertThat(ben.output()).doesNotContain("blocked");
     }
 
@@ -169,10 +169,10 @@ class PeopleTest {
         shell.type("startprivate ben");
         ben.await("anna has opened a private link");
         network.tracker().stop();
-        anna.await("the tracker is gone");
+        anna.await("the tracker is unreachable");
 
         shell.type("private ben the tracker is dead");
-        shell.await("said to ben");
+        shell.await("sent to ben");
         Fileswarm.Result answered = network.home("ben")
                 .typing("private anna and we are not\ninbox\n", "shell")
                 .expect(0);

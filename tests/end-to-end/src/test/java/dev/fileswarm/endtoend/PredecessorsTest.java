@@ -201,7 +201,7 @@ class PredecessorsTest {
         assertThat(done.expect(0).out())
                 .contains("7001")
                 .contains("chunks 0 to 2")
-                .contains("withdrawn published text.txt");
+                .contains("withdrew published text.txt");
         assertThat(bert.run("who", "dora").expect(3).err()).contains("dora");
     }
 
@@ -290,7 +290,7 @@ class PredecessorsTest {
         Path into = network.folder("goes-on");
         Running first = hugo.asProcess().start("get", "0".repeat(64) + "-5", "-o", "never", "--into", into.toString());
         first.await("no source");
-        await().atMost(Fileswarm.TIMEOUT).until(() -> !hugo.run("status").out().contains("no agent runs"));
+        await().atMost(Fileswarm.TIMEOUT).until(() -> !hugo.run("status").out().contains("the agent is not running"));
         try (Running second = hugo.asProcess().start("get", id, "-o", "goes-on.bin", "--into", into.toString())) {
             second.await("no source");
 
@@ -304,7 +304,7 @@ class PredecessorsTest {
         await().atMost(Fileswarm.TIMEOUT)
                 .untilAsserted(() -> assertThat(hugo.run("status").out())
                         .as("nothing is left for that agent")
-                        .contains("no agent runs"));
+                        .contains("the agent is not running"));
     }
 
     @Test
@@ -326,8 +326,8 @@ class PredecessorsTest {
         } finally {
             alma.run("limit", "--up", "off").expect(0);
         }
-        String news = alma.awaitInbox("ivo was given", "--all");
-        assertThat(news).containsPattern("ivo was given .* of slowly.bin .*: the receiver stopped the download");
+        String news = alma.awaitInbox("slowly.bin to ivo", "--all");
+        assertThat(news).containsPattern("sent .* of slowly.bin to ivo .*: the receiver stopped the download");
         ivo.run("get", "slowly.bin", "--into", into.toString()).expect(0);
         assertThat(Files.mismatch(big, into.resolve("slowly.bin"))).isEqualTo(-1);
     }

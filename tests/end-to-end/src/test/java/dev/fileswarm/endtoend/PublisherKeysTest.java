@@ -137,7 +137,7 @@ class PublisherKeysTest {
                 assertThat(first.output()).contains("v1 was superseded before another machine had it");
                 subscribe("anna/docs");
                 assertThat(second.awaitExit()).as(second.output()).isZero();
-                assertThat(second.output()).contains("v2 is on 1 other peer");
+                assertThat(second.output()).contains("v2 is on 1 other machine");
             }
         }
     }
@@ -299,7 +299,7 @@ class PublisherKeysTest {
 
             out(home("ben"), "push", source("new"), "tool");
             assertThat(web.run("versions", "ben/tool").expect(6).err()).contains("fingerprint ben --accept");
-            assertThat(web.run("doctor").expect(1).out()).containsPattern("WRONG keys +ben has another key");
+            assertThat(web.run("doctor").expect(1).out()).containsPattern("FAIL  keys +ben has another key");
             web.run("fingerprint", "ben", "--accept", "1234").expect(2);
             web.run("fingerprint", "ben", "--accept", fingerprintOf("old-ben")).expect(6);
             assertThat(page).hasContent("old");

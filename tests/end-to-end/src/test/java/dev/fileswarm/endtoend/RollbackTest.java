@@ -52,7 +52,7 @@ class RollbackTest {
                     .contains("is halted", "go back to v1");
 
             Files.delete(broken.resolve("fail"));
-            assertThat(bodo.run("rollback", "site", "--wait").expect(0).out()).contains("v1 is live on 2 subscribers");
+            assertThat(bodo.run("rollback", "site", "--wait").expect(0).out()).contains("v1 is live on 2 machines");
             assertThat(healthy.resolve("runs")).content().containsOnlyOnce("v2");
         }
     }
@@ -75,7 +75,7 @@ class RollbackTest {
             Files.writeString(source.resolve("page"), "worse");
 
             assertThat(bea.run(push).expect(1).err()).contains("go back to v1");
-            assertThat(bea.run("rollback", "site", "--wait").expect(0).out()).contains("v1 is live on 1 subscriber");
+            assertThat(bea.run("rollback", "site", "--wait").expect(0).out()).contains("v1 is live on 1 machine");
             assertThat(bea.run("rollback", "site").expect(1).err()).contains("already back at v1");
             assertThat(site.resolve("current/page")).hasContent("good");
         }

@@ -38,7 +38,7 @@ class WriterRolloutTest {
                         .expect(0);
 
                 assertThat(push.awaitExit()).as(push.output()).isZero();
-                assertThat(push.output()).contains("v1 is live on 1 subscriber", "v1 is on 1 other peer");
+                assertThat(push.output()).contains("v1 is live on 1 machine", "v1 is on 1 other machine");
             }
             assertThat(page).hasContent("good");
             anna.awaitSearchable("anna/site/page");
@@ -50,7 +50,7 @@ class WriterRolloutTest {
 
             anna.run("writers", "site", "remove", "ci").expect(0);
             ci.run("rollback", "anna/site").expect(4);
-            assertThat(anna.run("rollback", "site", "--wait").expect(0).out()).contains("v1 is live on 1 subscriber");
+            assertThat(anna.run("rollback", "site", "--wait").expect(0).out()).contains("v1 is live on 1 machine");
             assertThat(page).hasContent("good");
         }
     }

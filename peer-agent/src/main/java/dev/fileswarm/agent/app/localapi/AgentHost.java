@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The machine or container that an agent runs on.
  *
  * @param loopbackId tells which processes share the agent's loopback interface, and so can reach it
- * @param mountsId the same for all processes that share their mounts and their root folder; null from earlier releases
+ * @param mountsId the same for all processes that share their mounts and their root folder; null if the system does not tell
  */
 @NullMarked
 public record AgentHost(

@@ -23,52 +23,14 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record Call(Method method) {
-    /** The calls that every release serves alike, so that any command can inspect, stop and replace any agent. */
+    /** The calls that every release serves alike, so that a command can describe, stop and restart any agent. */
     private static final Map<String, Route> STABLE = Map.of(
             "AgentService.status", new Route("GET", "status"),
             "AgentService.traffic", new Route("GET", "traffic"),
-            "AgentService.limit", new Route("POST", "limits"),
-            "AgentService.stop", new Route("POST", "stop"),
-            "AgentService.stopUnlessNeeded", new Route("POST", "stop-unless-needed"));
-
-    /**
-     * The revision since which a call, or every call of a service, is unchanged. A call that is not listed needs the current
-     * revision, so that an earlier agent never skips a check that this release promises.
-     */
-    private static final Map<String, Integer> UNCHANGED_SINCE = Map.ofEntries(
-            Map.entry("AgentService.askFirst", 2),
-            Map.entry("AgentService.fetch", 2),
-            Map.entry("AgentService.shares", 2),
-            Map.entry("AgentService.stream", 2),
-            Map.entry("DownloadsService", 2),
-            Map.entry("FilesService", 6),
-            Map.entry("FilesService.mountsBelow", 7),
-            Map.entry("LookupService", 2),
-            Map.entry("LookupService.archives", 5),
-            Map.entry("LookupService.tag", 6),
-            Map.entry("LookupService.paths", 6),
-            Map.entry("SubscriptionsService.list", 2),
-            Map.entry("SubscriptionsService.unsubscribe", 2),
-            Map.entry("TreesService.changedCopies", 2),
-            Map.entry("TreesService.edits", 6),
-            Map.entry("TreesService.estimate", 2),
-            Map.entry("TreesService.folders", 6),
-            Map.entry("TreesService.foldersAt", 6),
-            Map.entry("TreesService.impairedCopies", 6),
-            Map.entry("TreesService.index", 2),
-            Map.entry("TreesService.resolve", 2),
-            Map.entry("TreesService.resolveReleased", 5),
-            Map.entry("TreesService.tags", 2),
-            Map.entry("TreesService.versions", 2),
-            Map.entry("TreesService.watches", 6),
-            Map.entry("TreesService.writers", 2));
+            "AgentService.stop", new Route("POST", "stop"));
 
     /** @param name the path below {@link Routes#PREFIX} */
     record Route(String verb, String name) {}
-
-    /** What a client sends, and where the events of the answer go. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Request(Route route, byte[] body, StreamFormat.Events events) {}
 
     String name() {
         return method.getDeclaringClass().getSimpleName().concat(".").concat(method.getName());
@@ -78,14 +40,8 @@ record Call(Method method) {
         return STABLE.getOrDefault(name(), new Route("POST", name()));
     }
 
-    /** Whether an agent of this revision takes the call as it is. */
-    boolean isServedBy(int revision) {
-        return STABLE.containsKey(name()) || (revision >= minRevision() && revision <= LocalApiAddress.REVISION);
-    }
-
-    private int minRevision() {
-        String service = method.getDeclaringClass().getSimpleName();
-        return UNCHANGED_SINCE.getOrDefault(name(), UNCHANGED_SINCE.getOrDefault(service, LocalApiAddress.REVISION));
+    boolean worksInEveryRevision() {
+        return STABLE.containsKey(name());
     }
 
     /** Whether the method only returns another service interface, as {@code AgentService.trees()} does. */

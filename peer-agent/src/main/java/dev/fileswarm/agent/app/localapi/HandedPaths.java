@@ -94,7 +94,7 @@ record HandedPaths(
         return takesPath && argument instanceof String path ? List.of(path) : List.of();
     }
 
-    /** Whether the agent has to be asked. One of an earlier release cannot be. */
+    /** Whether the agent has to be asked. */
     boolean mayDifferOn(@Nullable AgentHost host) {
         if (paths.isEmpty() || host == null || host.mountsId() == null) return false;
         for (Path path : paths) {
@@ -123,13 +123,7 @@ record HandedPaths(
 
     private static Stream<String> mountsBelow(Path root, FilesService agent) throws AgentException, IOException {
         Stream<String> own = MountTable.current().below(root).stream();
-        try {
-            return Stream.concat(own, agent.mountsBelow(root.toString()).stream())
-                    .distinct();
-        } catch (AgentException e) {
-            if (e.is(ErrorCode.OTHER_VERSION)) return own; // release 0.7.0 still serves downloads
-            throw e;
-        }
+        return Stream.concat(own, agent.mountsBelow(root.toString()).stream()).distinct();
     }
 
     private void requireSame(List<Path> paths, FilesService agent) throws AgentException, IOException {

@@ -1,8 +1,11 @@
 package dev.fileswarm.agent.app.localapi;
 
 import dev.fileswarm.agent.app.daemon.HomeLock;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.StoredJson;
+import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * @param token what a request must show
  * @param pid the agent's process
- * @param revision of the agent's local API; 0 up to release 0.2.0
- * @param host null from earlier releases, and where the system does not tell
+ * @param revision of the agent's local API
+ * @param host null where the system does not tell
  */
 public record LocalApiAddress(int port, String token, long pid, int revision, AgentHost host) {
     /** Raise it in a release that changes what a call takes, returns or guarantees. */
-    public static final int REVISION = 8;
+    public static final int REVISION = 9;
 
     /** Tokens of the agents that this process runs. */
     private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
@@ -54,6 +57,23 @@ public record LocalApiAddress(int port, String token, long pid, int revision, Ag
     /** The scheme, host and port of the server. */
     public String origin() {
         return "http://127.0.0.1:" + port;
+    }
+
+    public boolean isOfThisRelease() {
+        return revision == REVISION;
+    }
+
+    /** Refuses an agent of another release, and names the program that is behind. */
+    public void requireThisRelease() throws AgentException {
+        if (revision < REVISION)
+            throw ErrorCode.OTHER_VERSION.exception(
+                    "the running agent is of an earlier release than this command", StreamFormat.restartAdvice());
+        if (revision > REVISION)
+            throw ErrorCode.OTHER_VERSION.exception(
+                    "the running agent is of a later release than this command",
+                    Advice.of("upgrade this command to the agent's version, which \"")
+                            .command("status")
+                            .and("\" shows; restart a command that has run since before the upgrade"));
     }
 
     private boolean isOfOtherHost() {

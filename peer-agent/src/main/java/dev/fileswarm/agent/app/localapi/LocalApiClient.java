@@ -1,8 +1,6 @@
 package dev.fileswarm.agent.app.localapi;
 
 import dev.fileswarm.agent.service.AgentService;
-import dev.fileswarm.agent.service.download.FetchRequest;
-import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -23,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -37,9 +34,6 @@ import tools.jackson.databind.JsonNode;
 public final class LocalApiClient {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int MAX_HEAD_CHARS = 8_192;
-    private static final int FIRST_REVISION_WITH_PATCHES = 4;
-    private static final int FIRST_REVISION_WITH_WORKING_COPIES = 6;
-    private static final int FIRST_REVISION_WITH_HISTORY = 7;
 
     private final LocalApiAddress address;
     private final Duration readTimeout;
@@ -86,42 +80,23 @@ public final class LocalApiClient {
         });
     }
 
-    private Call.Request request(Call call, Object[] arguments) throws AgentException {
-        if (address.revision() < FIRST_REVISION_WITH_HISTORY
-                && arguments.length > 0
-                && arguments[0] instanceof FetchRequest fetch
-                && fetch.destination().conflictLabel() != null) throw StreamFormat.otherVersion("an earlier release");
-        if (!call.isServedBy(address.revision())) {
-            Optional<Call.Request> translated =
-                    address.revision() == 0 ? EarlierLookup.of(call, arguments) : Optional.empty();
-            return translated.orElseThrow(() -> StreamFormat.otherVersion(
-                    address.revision() < LocalApiAddress.REVISION ? "an earlier release" : "a later release"));
-        }
+    private static byte[] body(Call call, Object[] arguments) {
         List<Object> values = new ArrayList<>();
         List<Integer> positions = call.valuePositions();
         for (int position : positions) {
-            Object value = withoutUnknownHints(arguments[position]);
+            Object value = arguments[position];
             // A tree keeps the name of a subtype, which an element of a list loses.
             values.add(positions.size() == 1 ? value : StreamFormat.JSON.valueToTree(value));
         }
-        byte[] body = values.isEmpty()
+        return values.isEmpty()
                 ? new byte[0]
                 : StreamFormat.JSON.writeValueAsBytes(values.size() == 1 ? values.getFirst() : values);
-        return new Call.Request(call.route(), body, event -> deliver(event, call, arguments));
-    }
-
-    /** An earlier agent refuses unknown fields, and downloads the same bytes without these. */
-    private Object withoutUnknownHints(Object value) {
-        if (address.revision() >= FIRST_REVISION_WITH_WORKING_COPIES || !(value instanceof FetchRequest.Tree fetch))
-            return value;
-        TreeRequest tree = fetch.tree().withoutHistory();
-        if (address.revision() < FIRST_REVISION_WITH_PATCHES) tree = tree.withoutPatch();
-        return new FetchRequest.Tree(fetch.content(), tree, fetch.destination(), fetch.options());
     }
 
     private @Nullable Object exchange(Call call, Object[] arguments)
             throws AgentException, IOException, InterruptedException {
-        Call.Request request = request(call, arguments);
+        if (!call.worksInEveryRevision()) address.requireThisRelease();
+        byte[] body = body(call, arguments);
         int data = List.of(call.method().getParameterTypes()).indexOf(OutputStream.class);
 
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
@@ -130,13 +105,13 @@ public final class LocalApiClient {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(Math.toIntExact(readTimeout.toMillis()));
             DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-            String status = send(request.route(), request.body(), socket.getOutputStream(), in);
+            String status = send(call.route(), body, socket.getOutputStream(), in);
             return switch (status) {
                 case "200" ->
                     StreamFormat.read(
                             in,
                             call.method().getGenericReturnType(),
-                            request.events(),
+                            event -> deliver(event, call, arguments),
                             data < 0 ? null : (OutputStream) arguments[data]);
                 case "400", "404", "405" -> throw StreamFormat.otherVersion("it does not know " + call.name());
                 default -> throw new IOException("the running agent refused: status " + status);

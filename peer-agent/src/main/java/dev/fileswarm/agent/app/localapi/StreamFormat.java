@@ -2,7 +2,6 @@ package dev.fileswarm.agent.app.localapi;
 
 import dev.fileswarm.agent.base.model.TextValues;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.EarlierWording;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.DataInputStream;
@@ -13,7 +12,6 @@ import java.io.OutputStream;
 import java.lang.reflect.Type;
 import java.net.ProtocolException;
 import java.util.List;
-import java.util.Objects;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -24,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>Events and data come in any order; one result or one failure ends the answer. An answer that ends without is broken.
  */
 final class StreamFormat {
-    /** What an agent of an earlier version does not tell yet is 0, or null. */
+    /** A missing number is 0: the page leaves out what it does not set, and another release's status may lack a field. */
     static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .addModule(TextValues.module())
@@ -45,7 +43,7 @@ final class StreamFormat {
         void on(byte[] json) throws AgentException, IOException, InterruptedException;
     }
 
-    /** A failure as it travels. Releases up to 0.3.0 neither send nor read {@code adviceKind} and {@code commands}. */
+    /** A failure as it travels. */
     record Failure(
             AgentException.Kind kind,
             String code,
@@ -55,7 +53,8 @@ final class StreamFormat {
             Advice.Kind adviceKind,
             List<Advice.Command> commands) {
         Failure {
-            if (kind == null || message == null) throw new IllegalArgumentException("an error without a message");
+            if (kind == null || message == null || advice == null || adviceKind == null || commands == null)
+                throw new IllegalArgumentException("an incomplete error");
         }
 
         static Failure of(AgentException e) {
@@ -65,11 +64,7 @@ final class StreamFormat {
         }
 
         AgentException toException() {
-            String text = Objects.requireNonNullElse(advice, "");
-            Advice typed = adviceKind == null || commands == null
-                    ? EarlierWording.advice(text)
-                    : new Advice(adviceKind, text, commands);
-            return AgentException.relayed(kind, code, message, typed, path);
+            return AgentException.relayed(kind, code, message, new Advice(adviceKind, advice, commands), path);
         }
     }
 
@@ -137,12 +132,15 @@ final class StreamFormat {
     /** The agent has run since before an update, or after it was taken back. @param what went wrong */
     static AgentException otherVersion(String what) {
         return ErrorCode.OTHER_VERSION.exception(
-                "the running agent is of another version (" + what + ")",
-                Advice.toRepeat("restart it and repeat the command: \"")
-                        .command("service restart")
-                        .and("\" for a service, otherwise \"")
-                        .command("stop")
-                        .and("\""));
+                "the running agent is of another version (" + what + ")", restartAdvice());
+    }
+
+    static Advice restartAdvice() {
+        return Advice.toRepeat("restart it and repeat the command: \"")
+                .command("service restart")
+                .and("\" for a service, otherwise \"")
+                .command("stop")
+                .and("\"");
     }
 
     private static Object readParts(DataInputStream in, Type resultType, Events events, OutputStream data)

@@ -80,7 +80,7 @@ record PeopleRoutes(PeopleService people, AgentMonitor monitor) {
                 .map(entry -> new Activity(
                         entry.number(),
                         entry.at(),
-                        NoticeLines.onTerminal(entry.notice()).text(),
+                        NoticeLines.of(entry.notice()).text(),
                         entry.notice()))
                 .toList();
     }

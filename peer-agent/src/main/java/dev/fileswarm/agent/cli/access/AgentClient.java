@@ -5,6 +5,7 @@ import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -58,8 +59,34 @@ public final class AgentClient {
         return address().isPresent();
     }
 
+    /**
+     * The address of the running agent, for a command that will call it. An agent of another release is restarted if it can
+     * be, and is refused otherwise.
+     */
+    public Optional<LocalApiAddress> callableAddress() throws IOException {
+        Optional<LocalApiAddress> address = address();
+        if (address.isEmpty() || address.get().isOfThisRelease()) return address;
+        try {
+            AgentUpgrade.restartIfOutdated(invocation, address.get());
+            address = address();
+            if (address.isPresent()) address.get().requireThisRelease();
+            return address;
+        } catch (AgentException e) {
+            throw CommandFailure.ofAgent(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the agent was restarted", e);
+        }
+    }
+
+    /** The agent at the {@link #callableAddress}. */
     public Optional<AgentService> running() throws IOException {
-        return address().map(address -> new LocalApiClient(address).agent());
+        return callableAddress().map(address -> new LocalApiClient(address).agent());
+    }
+
+    /** The running agent if it is of this release, for a command that must neither restart nor refuse another. */
+    public Optional<AgentService> ofThisRelease() throws IOException {
+        return address().filter(LocalApiAddress::isOfThisRelease).map(address -> new LocalApiClient(address).agent());
     }
 
     /** The running agent, if this process has started it. */
@@ -85,13 +112,13 @@ public final class AgentClient {
 
     /** Makes a call that moves few bytes, if necessary through a temporary agent in this process. */
     public <T> T call(Call<T> call) throws IOException, AgentException, InterruptedException {
-        AgentUpgrade.restartUnlessBusy(invocation);
+
         return retrying(call, LimitOptions.NONE, /* needsOtherProcess= */ false);
     }
 
     /** Makes a call that moves many bytes, if necessary through a temporary agent with these limits. */
     public <T> T download(LimitOptions limits, Call<T> call) throws IOException, AgentException, InterruptedException {
-        AgentUpgrade.restartIfOutdated(invocation);
+
         return retrying(call, limits, Boolean.getBoolean(DELEGATE_DOWNLOADS));
     }
 
@@ -136,9 +163,8 @@ public final class AgentClient {
 
     /** The agent may have been part of another {@code get}, which users do not know as an agent. */
     public static void noteEnded(Output output) {
-        output.note(output.wording(
-                "this command was working through another get or an agent, which has stopped; continuing without it and its limits",
-                "the agent has stopped; continuing with the saved settings, without its options and limits"));
+        output.note(
+                "this command was working through another get or an agent, which has stopped; continuing without it and its limits");
     }
 
     /** Reads from the store folder of a home. */

@@ -5,7 +5,6 @@ import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
-import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.platform.process.Processes;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.AgentStatus;
@@ -16,7 +15,6 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,37 +22,18 @@ import org.jspecify.annotations.NullMarked;
  * the background is replaced: a terminal, a container or a service manager owns any other.
  */
 @NullMarked
-public final class AgentUpgrade {
+final class AgentUpgrade {
     private AgentUpgrade() {}
 
-    /** Restarts the agent with its options and its current limits, and returns whether there was one to restart. */
-    public static boolean restartIfOutdated(Invocation invocation) throws IOException, InterruptedException {
-        try {
-            return restart(invocation);
-        } catch (AgentException e) {
-            throw CommandFailure.ofAgent(e);
-        }
-    }
-
-    /** Like {@link #restartIfOutdated}, but leaves a busy agent running without an error, because it can still answer lookups. */
-    static void restartUnlessBusy(Invocation invocation) throws IOException, InterruptedException {
-        try {
-            restart(invocation);
-        } catch (AgentException e) {
-            if (!e.is(ErrorCode.OTHER_VERSION)) throw CommandFailure.ofAgent(e);
-        }
-    }
-
-    private static boolean restart(Invocation invocation) throws AgentException, IOException, InterruptedException {
-        Optional<LocalApiAddress> outdated =
-                invocation.agent().address().filter(address -> address.revision() < LocalApiAddress.REVISION);
-        if (outdated.isEmpty()) return false;
-        List<String> arguments = backgroundArguments(outdated.get(), invocation.home());
-        if (arguments.isEmpty()) return false;
-        Limits limits = stop(outdated.get(), invocation.home());
+    /** Restarts an outdated agent with its options and its current limits, unless something else owns it. */
+    static void restartIfOutdated(Invocation invocation, LocalApiAddress address)
+            throws AgentException, IOException, InterruptedException {
+        if (address.revision() >= LocalApiAddress.REVISION) return;
+        List<String> arguments = backgroundArguments(address, invocation.home());
+        if (arguments.isEmpty()) return;
+        Limits limits = stop(address, invocation.home());
         invocation.output().note("restarting the agent, which was of an earlier release");
         BackgroundAgent.start(invocation, arguments, _ -> {}).limit(limits);
-        return true;
     }
 
     private static Limits stop(LocalApiAddress address, Home home)

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.access;
 import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.artifact.WriterKey;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
@@ -71,7 +72,7 @@ public final class BackgroundAgent {
         ReentrantLock starting = STARTING.computeIfAbsent(invocation.home().folder(), _ -> new ReentrantLock());
         starting.lockInterruptibly();
         try {
-            AgentUpgrade.restartIfOutdated(invocation);
+
             Optional<AgentService> running = invocation.agent().running();
             if (running.isPresent()) return running.get();
             SharedHome.refuse(invocation.home());
@@ -186,10 +187,10 @@ public final class BackgroundAgent {
                 SignedOut.refuse(invocation);
             }
             boolean alive = isOthers || process.isAlive();
-            Optional<AgentService> running = invocation.agent().running();
-            if (running.isPresent()) {
+            Optional<LocalApiAddress> address = invocation.agent().address();
+            if (address.isPresent()) {
                 tellStarted(invocation, arguments.get(1));
-                return running.get();
+                return new LocalApiClient(address.get()).agent();
             }
             if (!alive && HomeLock.isHeld(home.folder()))
                 isOthers = true; // another command was quicker: its agent serves

@@ -57,7 +57,8 @@ public final class Invocation implements AutoCloseable {
     }
 
     public Home home() {
-        if (home == null) home = Home.choose(surroundings, options.home, options.as);
+        if (home == null)
+            home = Home.choose(surroundings, options.home, options.as).open(surroundings);
         return home;
     }
 

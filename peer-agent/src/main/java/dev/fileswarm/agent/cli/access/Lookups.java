@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a command's lookups in the running agent, which has warm connections and compiled code. They run in this process instead if
- * no agent runs, or if it asks another tracker than this command, is of another release, or cannot reach the tracker.
+ * no agent runs, or if it asks another tracker than this command or cannot reach the tracker.
  */
 @NullMarked
 public final class Lookups {
@@ -42,7 +42,7 @@ public final class Lookups {
             }
             if (agent != null) return lookup.run(agent);
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.OTHER_VERSION) && !e.is(ErrorCode.TRACKER_FAILED)) throw CommandFailure.ofAgent(e);
+            if (!e.is(ErrorCode.TRACKER_FAILED)) throw CommandFailure.ofAgent(e);
         } catch (AgentEndedException | ConnectException e) {
             if (Thread.currentThread().isInterrupted()) throw e;
         }
@@ -56,12 +56,7 @@ public final class Lookups {
 
     /** Reads the tracker's offers, up to a limit. */
     public LookupService.Offers offers(OfferFilter filter, int limit) throws IOException {
-        if (filter.extension() != null) {
-            // A running agent of an earlier release would drop the extension, here and in the search of paths that
-            // follows.
-            isChosen = true;
-            agent = null;
-        }
+
         return run(lookups -> lookups.offers(filter, limit));
     }
 

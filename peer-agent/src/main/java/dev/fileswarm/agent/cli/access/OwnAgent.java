@@ -76,12 +76,10 @@ public final class OwnAgent {
                 settings,
                 invocation.tracker(),
                 new FileSessionKeeper(new SessionFile(home.file(HomeFile.SESSION))),
-                new AgentLog(
-                        line -> {
-                            lines.accept(line);
-                            logs.forEach(BoundedLog::bound);
-                        },
-                        invocation.output().isForPerson()));
+                new AgentLog(line -> {
+                    lines.accept(line);
+                    logs.forEach(BoundedLog::bound);
+                }));
     }
 
     /** The settings that an agent would start with. Fails if any of them is invalid. */

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.cli.access;
 
-import dev.fileswarm.agent.app.localapi.LocalApiAddress;
-import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.output.Output;
@@ -9,6 +7,7 @@ import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -25,18 +24,16 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record WatchReport(List<WatchStatus> watches, List<String> idlePaths, Map<String, List<String>> conflicts) {
 
-    private static final int WATCHES_REVISION = 6;
     private static final int MAX_CHANGES = 3;
 
-    /** Asks the running agent. Without one, or with one of an earlier release, the stored watches are idle. */
+    /** Asks the running agent. Without one, the stored watches are idle. */
     public static WatchReport of(Invocation invocation) throws IOException {
         List<String> stored = Watches.storedPaths(invocation.home().file(HomeFile.STORE));
-        Optional<LocalApiAddress> address =
-                invocation.agent().address().filter(agent -> agent.revision() >= WATCHES_REVISION);
+        Optional<AgentService> agent = invocation.agent().running();
         List<WatchStatus> running = List.of();
         try {
-            if (!stored.isEmpty() && address.isPresent())
-                running = new LocalApiClient(address.get()).agent().trees().watches();
+            if (!stored.isEmpty() && agent.isPresent())
+                running = agent.get().trees().watches();
         } catch (ConnectException | AgentException ended) {
             // Its watches are idle.
         }
@@ -89,8 +86,7 @@ public record WatchReport(List<WatchStatus> watches, List<String> idlePaths, Map
                 + new PathList(copies.size(), copies).names(PathList.MAX_NOTED)
                 + "; merge each into the file beside it, and then delete it"));
         for (String path : idlePaths)
-            output.warn(Advice.of("changes in " + path
-                            + " are pushed only while an agent of this release runs; to keep one running: ")
+            output.warn(Advice.of("changes in " + path + " are pushed only while an agent runs; to keep one running: ")
                     .command("service install"));
         Map<String, Object> fields = new LinkedHashMap<>();
         if (!watches.isEmpty())

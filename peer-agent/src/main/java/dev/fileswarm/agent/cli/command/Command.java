@@ -2,7 +2,6 @@ package dev.fileswarm.agent.cli.command;
 
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.cli.access.AgentClient;
-import dev.fileswarm.agent.cli.access.AgentUpgrade;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.Member;
@@ -57,7 +56,7 @@ public abstract class Command implements Callable<Integer> {
         Program program = surroundings().program();
         if (program.isInAgent() && needsOwnProcess()) return Program.DECLINED;
         try {
-            ExitStatus status = runWithCurrentAgent();
+            ExitStatus status = run();
             if (status == ExitStatus.OK) program.checkpoint(Program.FINISHED);
             return status.code();
         } catch (AgentException e) {
@@ -76,16 +75,6 @@ public abstract class Command implements Callable<Integer> {
             throw e;
         } finally {
             invocation.close();
-        }
-    }
-
-    /** Commands that change something restart an outdated agent beforehand. Those that only read are repeated here. */
-    private ExitStatus runWithCurrentAgent() throws Exception {
-        try {
-            return run();
-        } catch (AgentException e) {
-            if (!e.is(ErrorCode.OTHER_VERSION) || !AgentUpgrade.restartIfOutdated(invocation)) throw e;
-            return run();
         }
     }
 

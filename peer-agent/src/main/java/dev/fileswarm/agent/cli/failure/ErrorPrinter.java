@@ -50,7 +50,7 @@ public final class ErrorPrinter {
             }
         }
         Advice help = Advice.ofCommand(isRoot ? "help" : "help " + Synopsis.name(command.getCommandSpec()));
-        return print(UsageFailures.of(exception, arguments, help, surroundings.errIsTerminal()));
+        return print(UsageFailures.of(exception, arguments, help));
     }
 
     private int print(CommandFailure failure) {

@@ -28,13 +28,13 @@ final class UsageFailures {
      * @param arguments the whole command line
      * @param help names the command that shows what may be given
      */
-    static CommandFailure of(ParameterException exception, List<String> arguments, Advice help, boolean isOnTerminal) {
+    static CommandFailure of(ParameterException exception, List<String> arguments, Advice help) {
         return switch (exception) {
             case UnmatchedArgumentException unmatched -> unmatched(unmatched, arguments, help);
             case MissingParameterException missing -> missing(missing, arguments, help);
             case OverwrittenOptionException twice ->
                 failure(label(twice.getOverwritten()) + " was given more than once", null, help);
-            case ParameterException wrong when wrong.getArgSpec() != null -> wrongValue(wrong, help, isOnTerminal);
+            case ParameterException wrong when wrong.getArgSpec() != null -> wrongValue(wrong, help);
             default -> failure("invalid command line", exception.getMessage(), help);
         };
     }
@@ -112,7 +112,7 @@ final class UsageFailures {
                 help);
     }
 
-    private static CommandFailure wrongValue(ParameterException wrong, Advice help, boolean isOnTerminal) {
+    private static CommandFailure wrongValue(ParameterException wrong, Advice help) {
         ArgSpec argument = wrong.getArgSpec();
         String label = label(argument);
         if ("".equals(wrong.getValue())) return empty(label, help);
@@ -120,8 +120,8 @@ final class UsageFailures {
             return failure("invalid value \"" + wrong.getValue() + "\" for " + label, choices(argument), help);
         }
         if (wrong.getCause() instanceof TypeConversionException unreadable) {
-            // A piped shell prints errors on stdout, which stays as released.
-            String why = isOnTerminal && argument.paramLabel().equals(Seconds.LABEL)
+
+            String why = argument.paramLabel().equals(Seconds.LABEL)
                     ? "expected seconds, or a duration such as 90s or 10m"
                     : null;
             return failure(unreadable.getMessage() + " for " + label, why, help);

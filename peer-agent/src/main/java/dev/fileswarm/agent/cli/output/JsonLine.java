@@ -1,96 +1,84 @@
 package dev.fileswarm.agent.cli.output;
 
+import java.io.StringWriter;
 import java.util.Collection;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /**
- * Writes one JSON object on one line. By hand: a command that only prints a few fields need not load a JSON library first.
+ * Writes one JSON object on one line, with Jackson's streaming generator, which starts much sooner than its mapper.
  *
  * <p>Numbers and booleans are written as such, null as null, collections and maps as arrays and objects, and everything else
  * as its {@code toString()}.
  */
 public final class JsonLine {
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .characterEscapes(new TerminalSafeEscapes())
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .build();
+
     private JsonLine() {}
 
     public static String of(String type, Map<String, ?> fields) {
-        StringBuilder line = new StringBuilder("{\"type\":");
-        string(line, type);
-        ordered(fields).forEach((name, value) -> {
-            line.append(',');
-            string(line, name);
-            line.append(':');
-            value(line, value);
-        });
-        return line.append('}').toString();
+        StringWriter line = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), line)) {
+            writeFields(json.writeStartObject().writeStringProperty("type", type), fields);
+        }
+        return line.toString();
     }
 
-    private static void value(StringBuilder line, Object value) {
+    /** Ends the object. Maps without an order of their own come in the order of their keys: the same line from every run. */
+    private static void writeFields(JsonGenerator json, Map<?, ?> fields) {
+        Map<?, ?> ordered = fields instanceof SequencedMap<?, ?> ? fields : new TreeMap<>(fields);
+        ordered.forEach((name, value) -> write(json.writeName(name.toString()), value));
+        json.writeEndObject();
+    }
+
+    private static void write(JsonGenerator json, Object value) {
         switch (value) {
-            case null -> line.append("null");
-            case Double number when number.isNaN() || number.isInfinite() -> line.append("null");
-            case Number number -> line.append(number);
-            case Boolean truth -> line.append(truth);
-            case Map<?, ?> map -> object(line, map);
-            case Collection<?> items -> array(line, items);
-            default -> string(line, value.toString());
-        }
-    }
-
-    private static void object(StringBuilder line, Map<?, ?> map) {
-        String separator = "{";
-        for (Map.Entry<?, ?> entry : ordered(map).entrySet()) {
-            line.append(separator);
-            string(line, entry.getKey().toString());
-            line.append(':');
-            value(line, entry.getValue());
-            separator = ",";
-        }
-        line.append(map.isEmpty() ? "{}" : "}");
-    }
-
-    /** Maps without an order of their own come in the order of their keys: the same line from every run. */
-    private static <K, V> Map<K, V> ordered(Map<K, V> map) {
-        return map instanceof SequencedMap<?, ?> ? map : new TreeMap<>(map);
-    }
-
-    private static void array(StringBuilder line, Collection<?> items) {
-        line.append('[');
-        String separator = "";
-        for (Object item : items) {
-            line.append(separator);
-            value(line, item);
-            separator = ",";
-        }
-        line.append(']');
-    }
-
-    /** Control characters and lone surrogates are escaped, so that the line is one line of valid UTF-8. */
-    private static void string(StringBuilder line, String text) {
-        line.append('"');
-        text.codePoints().forEach(point -> {
-            switch (point) {
-                case '"' -> line.append("\\\"");
-                case '\\' -> line.append("\\\\");
-                case '\n' -> line.append("\\n");
-                case '\r' -> line.append("\\r");
-                case '\t' -> line.append("\\t");
-                default -> {
-                    if (mustEscape(point)) line.append(String.format("\\u%04x", point));
-                    else line.appendCodePoint(point);
-                }
+            case null -> json.writeNull();
+            case Double number when !Double.isFinite(number) -> json.writeNull();
+            case Number number -> json.writeNumber(number.toString());
+            case Boolean truth -> json.writeBoolean(truth);
+            case Map<?, ?> map -> writeFields(json.writeStartObject(), map);
+            case Collection<?> items -> {
+                json.writeStartArray();
+                items.forEach(item -> write(json, item));
+                json.writeEndArray();
             }
-        });
-        line.append('"');
+            default -> json.writeString(value.toString());
+        }
     }
 
-    private static boolean mustEscape(int point) {
-        return point < ' '
-                || (point >= 0x7f && point < 0xa0)
-                || (point >= 0xd800 && point <= 0xdfff)
-                || point == 0x2028
-                || point == 0x2029
-                || Character.getType(point) == Character.FORMAT && point <= 0xffff;
+    /** Also escapes what JSON allows but a terminal would act on, and surrogates, since a lone one has no UTF-8. */
+    private static final class TerminalSafeEscapes extends CharacterEscapes {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            int[] codes = standardAsciiEscapesForJSON();
+            codes[0x7f] = ESCAPE_STANDARD;
+            return codes;
+        }
+
+        @Override
+        public SerializableString getEscapeSequence(int unit) {
+            return switch (Character.getType(unit)) {
+                case Character.CONTROL,
+                        Character.FORMAT,
+                        Character.SURROGATE,
+                        Character.LINE_SEPARATOR,
+                        Character.PARAGRAPH_SEPARATOR -> new SerializedString(String.format("\\u%04x", unit));
+                default -> null;
+            };
+        }
     }
 }

@@ -64,11 +64,6 @@ public final class Output {
         return isForPerson;
     }
 
-    /** Whether stdout gets the stable text that scripts read. */
-    public boolean isPipedText() {
-        return !isForPerson && !json;
-    }
-
     /** The width of the terminal on stdout; {@link Integer#MAX_VALUE} for a pipe. */
     public int columns() {
         return outScreen.columns();
@@ -111,11 +106,6 @@ public final class Output {
     /** The advice as it would be printed. */
     public String render(Advice advice) {
         return renderer.render(advice);
-    }
-
-    /** Chooses the wording of a line on stdout. Scripts rely on what a pipe gets, so that text never changes. */
-    public <T> T wording(T onTerminal, T inPipe) {
-        return isForPerson ? onTerminal : inPipe;
     }
 
     /** Something worth knowing that is no part of the answer. */

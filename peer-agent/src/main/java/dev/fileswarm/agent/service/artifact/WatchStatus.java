@@ -9,7 +9,6 @@ import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +45,6 @@ public record WatchStatus(
 
     /** The versions of a synced folder that the tracker keeps. */
     public static final int SYNC_KEEP = 100;
-
-    public WatchStatus {
-        conflicts = Objects.requireNonNullElse(conflicts, List.of()); // agents before 0.9.0 send neither
-        recent = Objects.requireNonNullElse(recent, List.of());
-    }
 
     /** How the folder compares with its tag. */
     public enum State {

@@ -12,7 +12,7 @@ public class AgentException extends Exception {
         NOT_ALLOWED,
         NO_PEERS,
         INTEGRITY,
-        /** Only for the failures of commands: earlier releases cannot read it from the local API. */
+        /** Only for the failures of commands. */
         INTERRUPTED
     }
 

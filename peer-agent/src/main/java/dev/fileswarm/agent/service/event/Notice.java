@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.EarlierWording;
 import java.time.Instant;
 import java.util.List;
 
@@ -126,7 +125,7 @@ public sealed interface Notice {
     /** A peer fetches what is shared here. */
     record ServeStarted(String peer, String file, String content) implements Notice {}
 
-    /** A peer got what is shared here. @param transports over which way; null from an older agent */
+    /** A peer got what is shared here. @param transports over which way; null in a notice that an earlier release has stored */
     record ServeFinished(
             String peer, String file, String content, long bytes, double seconds, Transports transports, String why)
             implements Notice {}
@@ -161,10 +160,11 @@ public sealed interface Notice {
             @NotPrinted String topic)
             implements Notice {
 
+        /** An inbox keeps notes that earlier releases have stored without these fields. */
         public Note {
             if (needsAttention == null) needsAttention = false;
             if (isNews == null) isNews = false;
-            if (commands == null) commands = EarlierWording.commandsIn(text);
+            if (commands == null) commands = List.of();
         }
 
         public Note(String text, List<Advice.Command> commands) {

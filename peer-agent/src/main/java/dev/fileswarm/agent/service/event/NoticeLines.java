@@ -13,9 +13,12 @@ public final class NoticeLines {
             case Notice.PeerCame came -> Advice.of(came.peer() + " is online");
             case Notice.PeerWent went -> Advice.of(went.peer() + " is offline");
             case Notice.TableChanged changed -> Advice.of(ofTable(changed));
+            case Notice.Message message
+            when message.broadcast() -> Advice.of(message.from() + " to all: " + message.text());
             case Notice.Message message ->
-                Advice.of(
-                        (message.broadcast() ? message.from() + " to all: " : message.from() + ": ") + message.text());
+                OfferNotice.parse(message.from(), message.text())
+                        .map(offer -> Advice.of(message.from() + " ").and(offer.message()))
+                        .orElseGet(() -> Advice.of(message.from() + ": " + message.text()));
             case Notice.Introduction asked -> Advice.of(asked.peer() + " asks for a private link");
             case Notice.PrivateOpened opened ->
                 Advice.of(
@@ -34,64 +37,34 @@ public final class NoticeLines {
                 Advice.of(retry.tracker() + ": " + retry.why() + "; trying again (" + retry.attempt() + " of "
                         + retry.of() + ")");
             case Notice.TrackerGone gone ->
-                Advice.of("the tracker is gone (" + gone.why() + "); trying again, and serving meanwhile");
-            case Notice.TrackerBack _ -> Advice.of("the tracker is back");
+                Advice.of("the tracker is unreachable (" + gone.why() + "); retrying, and still serving files");
+            case Notice.TrackerBack _ -> Advice.of("reconnected to the tracker");
             case Notice.TrackerRefused refused -> Advice.of("the tracker refuses this peer: " + refused.why());
-            case Notice.ServeStarted started -> Advice.of(started.peer() + " fetches " + started.file());
+            case Notice.ServeStarted started -> Advice.of(started.peer() + " is downloading " + started.file());
             case Notice.ServeFinished finished ->
                 Advice.of(String.format(
                         Locale.ROOT,
-                        "%s was given %,d bytes of %s in %.1f s%s%s",
-                        finished.peer(),
+                        "sent %,d bytes of %s to %s in %.1f s%s%s",
                         finished.bytes(),
                         finished.file(),
+                        finished.peer(),
                         finished.seconds(),
                         carriers(finished.transports()),
                         because(finished.why())));
             case Notice.ServeRefused refused ->
                 Advice.of(refused.peer() + " asked for " + refused.file() + " and was refused: " + refused.why());
+            case Notice.Unshared unshared when unshared.partly() -> Advice.of(unshared.file() + " " + unshared.why());
             case Notice.Unshared unshared -> Advice.of(unshared.file() + " is no longer shared: it " + unshared.why());
             case Notice.KeyChanged changed ->
-                Advice.of("REFUSED " + changed.peer()
-                                + ": it came with another key than the one known here; compare with \"")
-                        .command("fingerprint " + changed.peer())
-                        .and("\"");
+                Advice.of("REFUSED a private link with " + changed.peer() + ": its key has changed; to compare keys: ")
+                        .command("fingerprint " + changed.peer());
             case Notice.AgentStopped _ -> Advice.of("the agent was stopped; a command that needs one starts it again");
             case Notice.Note note -> new Advice(Advice.Kind.GENERAL, note.text(), note.commands());
         };
     }
 
-    /** The line for a terminal. Scripts may match that of {@link #of}, which therefore never changes. */
-    public static Advice onTerminal(Notice notice) {
-        return switch (notice) {
-            case Notice.TrackerGone gone ->
-                Advice.of("the tracker is unreachable (" + gone.why() + "); retrying, and still serving files");
-            case Notice.TrackerBack _ -> Advice.of("reconnected to the tracker");
-            case Notice.Message message
-            when !message.broadcast() ->
-                OfferNotice.parse(message.from(), message.text())
-                        .map(offer -> Advice.of(message.from() + " ").and(offer.message()))
-                        .orElseGet(() -> of(notice));
-            case Notice.ServeStarted started -> Advice.of(started.peer() + " is downloading " + started.file());
-            case Notice.ServeFinished finished ->
-                Advice.of(String.format(
-                        Locale.ROOT,
-                        "sent %,d bytes of %s to %s in %.1f s%s",
-                        finished.bytes(),
-                        finished.file(),
-                        finished.peer(),
-                        finished.seconds(),
-                        carriers(finished.transports())));
-            case Notice.KeyChanged changed ->
-                Advice.of("REFUSED a private link with " + changed.peer() + ": its key has changed; to compare keys: ")
-                        .command("fingerprint " + changed.peer());
-            case Notice.Unshared unshared when unshared.partly() -> Advice.of(unshared.file() + " " + unshared.why());
-            default -> of(notice);
-        };
-    }
-
     /** The line for a log, which is no place for what people say to each other. */
-    public static Advice withoutTalk(Notice notice, boolean isOnTerminal) {
+    public static Advice withoutTalk(Notice notice) {
         return switch (notice) {
             case Notice.Message message ->
                 Advice.of("a message from " + message.from() + " (")
@@ -101,7 +74,7 @@ public final class NoticeLines {
                 Advice.of("a private text from " + said.peer() + " (")
                         .command("inbox")
                         .and(" shows it)");
-            default -> isOnTerminal ? onTerminal(notice) : of(notice);
+            default -> of(notice);
         };
     }
 

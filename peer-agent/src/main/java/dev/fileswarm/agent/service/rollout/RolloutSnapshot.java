@@ -136,10 +136,10 @@ public record RolloutSnapshot(Rollout rollout, List<Subscriber> subscribers) {
                 .collect(Collectors.joining(", "));
     }
 
-    public String liveSentence(String subject, String noun) {
+    public String liveSentence(String subject) {
         int live = in(Standing.LIVE).size();
         return subject + " is live on " + (live == subscribers.size() ? "" : live + " of ")
-                + Count.of(subscribers.size(), noun);
+                + Count.of(subscribers.size(), "machine");
     }
 
     /** The first few names, and how many more there are. */

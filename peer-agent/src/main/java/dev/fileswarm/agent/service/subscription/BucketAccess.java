@@ -18,9 +18,9 @@ public record BucketAccess(
         @Nullable String writeProblem,
         @Nullable String deleteProblem,
         List<String> unserved) {
-    /** An earlier agent sends no list. */
+
     public BucketAccess {
-        unserved = unserved == null ? List.of() : List.copyOf(unserved);
+        unserved = List.copyOf(unserved);
     }
 
     public BucketAccess withUnserved(List<String> artifacts) {

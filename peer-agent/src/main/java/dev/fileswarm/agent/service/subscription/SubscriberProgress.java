@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.service.subscription;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.EarlierWording;
 import dev.fileswarm.protocol.rollout.State;
 import dev.fileswarm.protocol.rollout.StepProgress;
 import java.util.List;
@@ -29,10 +28,6 @@ public record SubscriberProgress(
         @Nullable StepProgress step) {
     /** Waits for one of the agent's download slots. */
     public static final SubscriberProgress QUEUED = waiting("other subscriptions are downloading");
-
-    public SubscriberProgress {
-        if (commands == null) commands = EarlierWording.commandsIn(reason);
-    }
 
     public SubscriberProgress(
             State state,

@@ -54,12 +54,11 @@ public record SubscriptionStatus(
      */
     public record Leftover(String folder, long bytes, boolean inUse, String reason) {}
 
-    /** An agent of an earlier release sends none of the lists. */
     public SubscriptionStatus {
-        leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
-        hidden = hidden == null ? List.of() : List.copyOf(hidden);
-        archivedVersions = archivedVersions == null ? List.of() : List.copyOf(archivedVersions);
-        attachments = attachments == null ? List.of() : List.copyOf(attachments);
+        leftovers = List.copyOf(leftovers);
+        hidden = List.copyOf(hidden);
+        archivedVersions = List.copyOf(archivedVersions);
+        attachments = List.copyOf(attachments);
     }
 
     public Optional<Health> health() {

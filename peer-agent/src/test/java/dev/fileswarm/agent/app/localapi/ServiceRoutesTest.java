@@ -161,7 +161,7 @@ class ServiceRoutesTest {
     }
 
     @Test
-    void the_agent_cannot_fail_with_a_kind_that_earlier_releases_do_not_read() {
+    void the_agent_cannot_fail_with_the_kind_of_an_interrupted_command() {
         assertThatThrownBy(() -> ErrorCode.STOPPED.exception("stopped", ""))
                 .isInstanceOf(IllegalArgumentException.class);
     }

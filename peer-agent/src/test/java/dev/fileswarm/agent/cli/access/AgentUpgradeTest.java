@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands beside an agent whose address file is that of release 0.2.0. */
+/** Commands beside an agent whose address file has the previous revision. */
 @Tag("slow")
 class AgentUpgradeTest {
     private AgentHomes homes;
@@ -97,7 +97,7 @@ class AgentUpgradeTest {
     }
 
     @Test
-    void any_other_agent_is_left_running_and_only_lookups_do_without_it() throws Exception {
+    void any_other_agent_is_refused_and_left_running() throws Exception {
         CommandLineRunner anna = homes.online("anna");
         succeed(anna, "offer", file.toString());
         Path addressFile = HomeFile.AGENT_ADDRESS.in(anna.home());
@@ -107,19 +107,23 @@ class AgentUpgradeTest {
 
             assertThat(push.status()).isEqualTo(1);
             assertThat(push.err()).contains("other-version", "an earlier release", "fileswarm stop");
-            // It would ignore the umask.
-            assertThat(anna.run("subscribe", "anna/a", "--into=a").err()).contains("an earlier release");
-            assertThat(anna.run("list").out()).contains("a.txt");
-            assertThat(anna.run("status").out()).contains("connected");
+            assertThat(anna.run("list").err()).contains("an earlier release");
+            var status = anna.run("status");
+            assertThat(status.status()).isZero();
+            assertThat(status.out()).contains("connected");
+            assertThat(status.err()).contains("an earlier release", "fileswarm service restart");
+            assertThat(anna.run("doctor").out()).containsPattern("FAIL .* an earlier release");
         } finally {
             Files.writeString(addressFile, current);
         }
     }
 
-    /** Removes the revision from an address file, and returns what the file held. */
+    /** Lowers the revision in an address file, and returns what the file held. */
     private static String outdate(Path addressFile) throws IOException {
         String current = Files.readString(addressFile);
-        Files.writeString(addressFile, current.replaceFirst(",\"revision\":\\d+", ""));
+        Files.writeString(
+                addressFile,
+                current.replaceFirst("(?<=\"revision\":)\\d+", String.valueOf(LocalApiAddress.REVISION - 1)));
         return current;
     }
 }

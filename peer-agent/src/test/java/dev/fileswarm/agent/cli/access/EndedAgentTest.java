@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent's process is there, or was a moment ago, and does not answer. */
 class EndedAgentTest {
@@ -85,7 +85,7 @@ class EndedAgentTest {
         try (ClosedPort nobody = new ClosedPort()) {
             CommandLineRunner fileswarm = homeWithAgentAt(nobody.number());
             assertThat(fileswarm.run("pause", "--all", "--json").err()).contains("\"code\":\"agent-ended\"");
-            assertThat(fileswarm.run("status").out()).contains("no agent runs");
+            assertThat(fileswarm.run("status").out()).contains("the agent is not running");
         }
     }
 
@@ -125,8 +125,8 @@ class EndedAgentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, working through another get or an agent", "false, the agent has stopped; continuing"})
-    void a_command_says_that_it_continues_without_its_agent(boolean isOnTerminal, String note) throws IOException {
+    @ValueSource(booleans = {true, false})
+    void a_command_says_that_it_continues_without_its_agent(boolean isOnTerminal) throws IOException {
         AtomicInteger calls = new AtomicInteger();
         AgentService service = StubAgent.of(Map.of("TreesService.writers", _ -> {
             if (calls.incrementAndGet() == 1) throw new InterruptedException("the agent ends");
@@ -137,7 +137,7 @@ class EndedAgentTest {
 
         try (LocalApi _ = LocalApi.start(service, fileswarm.home().resolve("agent.json"))) {
             var ran = (isOnTerminal ? fileswarm.onTerminal() : fileswarm).run("writers", "anna/model");
-            assertThat(ran.err()).contains(note);
+            assertThat(ran.err()).contains("working through another get or an agent");
             assertThat(ran.status()).isZero();
         }
     }

@@ -57,7 +57,7 @@ class FreshHomeTest {
                     .contains("sudo systemctl start fileswarm-agent.service");
             assertThat(fileswarm.run("doctor").out())
                     .contains("the system service is not running")
-                    .doesNotContain("all is well");
+                    .doesNotContain("No problems found");
             assertThat(fileswarm.agents()).isEmpty();
         }
     }

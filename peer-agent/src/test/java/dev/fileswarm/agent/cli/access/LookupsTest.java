@@ -100,7 +100,7 @@ class LookupsTest {
 
         var list = anna.run("list");
 
-        assertThat(list.out()).isEqualTo("no files are offered by anybody online\n");
+        assertThat(list.out()).isEqualTo("no online machine offers any files\n");
         assertThat(list.err()).contains("--artifacts");
         assertThat(anna.run("search", "model").err()).contains("--artifacts");
         assertThat(anna.run("search", "model", "--min-size", "1MiB").err()).isEmpty();

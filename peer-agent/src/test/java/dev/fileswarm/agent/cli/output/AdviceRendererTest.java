@@ -3,7 +3,6 @@ package dev.fileswarm.agent.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.EarlierWording;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.cli.process.GlobalOptions;
 import dev.fileswarm.agent.platform.Ability;
@@ -45,15 +44,6 @@ class AdviceRendererTest {
     }
 
     @Test
-    @Needs(Ability.POSIX_PROGRAMS)
-    void the_commands_of_an_earlier_release_are_recognized_by_their_wording() {
-        options.home = Path.of("/h");
-
-        assertThat(render(EarlierWording.advice("fileswarm --as bob who; or ask anna to run: fileswarm stop")))
-                .isEqualTo("fileswarm --home /h --as bob who; or ask anna to run: fileswarm stop");
-    }
-
-    @Test
     void a_command_that_is_no_longer_in_a_stored_text_is_ignored() {
         options.home = Path.of("/h");
 
@@ -86,13 +76,10 @@ class AdviceRendererTest {
     void what_takes_no_home_and_what_is_no_command_stays_as_it_is() {
         options.home = Path.of("/tmp/anna");
 
-        for (String text : List.of(
-                "fileswarm help get",
-                "fileswarm tracker starts one",
-                "the fileswarm that runs",
-                "/opt/fileswarm stop")) {
-            assertThat(render(EarlierWording.advice(text))).isEqualTo(text);
+        for (String words : List.of("help get", "tracker")) {
+            assertThat(render(Advice.ofCommand(words))).isEqualTo("fileswarm " + words);
         }
+        assertThat(render(Advice.of("the fileswarm that runs"))).isEqualTo("the fileswarm that runs");
         assertThat(new AdviceRenderer(new CommandLineRunner(folder).surroundings(), options).renderIfAny(Advice.NONE))
                 .isNull();
     }

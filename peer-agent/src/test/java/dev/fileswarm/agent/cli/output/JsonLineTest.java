@@ -16,6 +16,12 @@ class JsonLineTest {
     }
 
     @Test
+    void what_a_terminal_would_act_on_is_escaped_and_no_number_is_invalid() {
+        assertThat(JsonLine.of("x", Map.of("a", "/\u007f\u009b\u2028", "b", Double.NaN, "c", 0.5)))
+                .isEqualTo("{\"type\":\"x\",\"a\":\"/\\u007f\\u009b\\u2028\",\"b\":null,\"c\":0.5}");
+    }
+
+    @Test
     void a_map_with_an_order_keeps_it() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("b", 2);

@@ -178,13 +178,9 @@ class TerminalLayoutTest {
     }
 
     @Test
-    void only_a_terminal_gets_the_bytes_on_the_wire_in_a_short_result() {
+    void a_short_result_has_the_bytes_on_the_wire() {
         FetchReport report = new FetchReport("id", "a", true, 1, 1, 900, 900, 0, 1, null, List.of(), null, 0, 90, null);
         columns = 80;
-
-        isTerminal = false;
-        FetchLines.printSummary(output(), "a", report);
-        assertThat(written.toString(StandardCharsets.UTF_8)).startsWith("a: 900 B in 1.0 s");
 
         isTerminal = true;
         FetchLines.printSummary(output(), "a", report);

@@ -2,16 +2,28 @@ package dev.fileswarm.agent.service.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fileswarm.agent.cli.output.RecordFields;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class NoticeLinesTest {
     @Test
-    void only_a_terminal_gets_the_plain_wording() {
-        Notice back = new Notice.TrackerBack();
+    void a_log_has_the_same_sentences_but_no_talk() {
+        assertThat(NoticeLines.withoutTalk(new Notice.TrackerBack()).text()).isEqualTo("reconnected to the tracker");
+        assertThat(NoticeLines.withoutTalk(new Notice.PrivateText("ben", "secret"))
+                        .text())
+                .startsWith("a private text from ben")
+                .doesNotContain("secret");
+    }
 
-        assertThat(NoticeLines.withoutTalk(back, true).text()).isEqualTo("reconnected to the tracker");
-        assertThat(NoticeLines.withoutTalk(back, false).text()).isEqualTo("the tracker is back");
+    @Test
+    void a_note_that_was_stored_as_bare_text_is_read_whole() {
+        Notice note =
+                JsonMapper.shared().readValue("{\"type\":\"note\",\"text\":\"first: fileswarm stop\"}", Notice.class);
+
+        assertThat(NoticeLines.of(note).text()).isEqualTo("first: fileswarm stop");
+        assertThat(RecordFields.of((Record) note)).containsOnlyKeys("text");
     }
 
     private static String line(Transports transports) {
@@ -23,18 +35,18 @@ class NoticeLinesTest {
     @Test
     void an_upload_that_is_over_names_the_transport() {
         assertThat(line(new Transports(1_000, 0, null, null, null)))
-                .isEqualTo("ben was given 1,000 bytes of a.bin in 1.5 s over TCP: it was enough");
+                .isEqualTo("sent 1,000 bytes of a.bin to ben in 1.5 s over TCP: it was enough");
         assertThat(line(new Transports(1_000, 0, null, null, 3)))
-                .isEqualTo("ben was given 1,000 bytes of a.bin in 1.5 s over TCP with 3 lanes: it was enough");
+                .isEqualTo("sent 1,000 bytes of a.bin to ben in 1.5 s over TCP with 3 lanes: it was enough");
         assertThat(line(new Transports(0, 2_000, 1.25, 51.6, null)))
-                .isEqualTo("ben was given 2,000 bytes of a.bin in 1.5 s over UDP (loss 1.3 %, round trip 52 ms):"
+                .isEqualTo("sent 2,000 bytes of a.bin to ben in 1.5 s over UDP (loss 1.3 %, round trip 52 ms):"
                         + " it was enough");
     }
 
     @Test
     void where_both_carried_it_each_is_told() {
         assertThat(line(new Transports(1_000, 2_000, 0.0, 50.0, null)))
-                .isEqualTo("ben was given 3,000 bytes of a.bin in 1.5 s, 2,000 of them over UDP (loss 0.0 %, round trip"
+                .isEqualTo("sent 3,000 bytes of a.bin to ben in 1.5 s, 2,000 of them over UDP (loss 0.0 %, round trip"
                         + " 50 ms) and 1,000 over TCP: it was enough");
     }
 

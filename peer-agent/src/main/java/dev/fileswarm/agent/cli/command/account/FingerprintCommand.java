@@ -128,8 +128,7 @@ public final class FingerprintCommand extends Command {
     }
 
     private void show(String who, PeerKey key, boolean known) {
-        output().line(who + "  " + Fingerprint.of(key)
-                + (known ? "" : output().wording("  (not pinned yet)", "  (not met yet)")));
+        output().line(who + "  " + Fingerprint.of(key) + (known ? "" : "  (not pinned yet)"));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", who);
         fields.put("fingerprint", Fingerprint.of(key));

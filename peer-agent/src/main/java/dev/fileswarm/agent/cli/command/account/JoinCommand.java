@@ -136,10 +136,8 @@ public final class JoinCommand extends Command {
         remember(parsed, info, isSameCluster);
         tellAgent(parsed.address());
         String done = isKnown
-                ? output().wording("already joined the tracker at ", "this home had joined this tracker already: ")
-                : isSameCluster
-                        ? output().wording("added the tracker address ", "one more address of the tracker: ")
-                        : "joined the tracker at ";
+                ? "already joined the tracker at "
+                : isSameCluster ? "added the tracker address " : "joined the tracker at ";
         if (hasNewKey) done = "accepted the new TLS key of the tracker at ";
         // An invitation can still be refused, so that join is reported last.
         boolean isInvited = Enrollment.isPending(config());
@@ -291,7 +289,7 @@ public final class JoinCommand extends Command {
 
     /** One that runs has read the settings when it started; it is of this cluster, as the home is. */
     private void tellAgent(TrackerAddress address) throws IOException, AgentException {
-        Optional<AgentService> agent = agent().running();
+        Optional<AgentService> agent = agent().ofThisRelease(); // any other reads them when it is restarted
         try {
             if (agent.isPresent()) agent.get().askFirst(address.toString());
         } catch (AgentEndedException | ConnectException e) {

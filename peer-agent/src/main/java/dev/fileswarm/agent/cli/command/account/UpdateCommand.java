@@ -58,8 +58,7 @@ public final class UpdateCommand extends Command implements Lacking {
         PeerInfo now = member().write(tracker -> tracker.update(self, tcpPort, udpPort, host));
         List<String> addresses =
                 now.addresses().stream().map(UpdateCommand::text).toList();
-        output().done(output().wording(self + " is now listed at ", "updated: others reach " + self + " at ")
-                + String.join(", ", addresses));
+        output().done(self + " is now listed at " + String.join(", ", addresses));
         output().result(Map.of("name", self, "addresses", addresses));
         return ExitStatus.OK;
     }

@@ -165,9 +165,7 @@ public abstract class AgentCommand extends Command {
         say(
                 isOnline
                         ? peer + " is online at " + agent.status().tracker() + ", reachable " + where
-                        : output().wording(
-                                        peer + " is serving " + where + "; the tracker is unreachable, retrying",
-                                        peer + " serves " + where + "; the tracker is away and tried again"));
+                        : peer + " is serving " + where + "; the tracker is unreachable, retrying");
         output().event("online", Map.of("name", peer, "online", isOnline, "tcpPort", agent.tcpPort()));
         agent.goOn();
         if (isOnline) agent.gateway().checkTrust().forEach(problem -> output().warn(problem.warning()));
@@ -192,10 +190,7 @@ public abstract class AgentCommand extends Command {
                 boolean isPassing = e.is(ErrorCode.HOME_IN_USE) && !agent().isRunning();
                 if (!isPassing || System.nanoTime() > deadlineNanos) throw e;
             }
-            if (!isTold)
-                say(output().wording(
-                                "waiting for another agent to finish starting or stopping",
-                                "waiting for another agent of this home, which is ending or starting"));
+            if (!isTold) say("waiting for another agent to finish starting or stopping");
             isTold = true;
             Thread.sleep(POLL_MILLIS);
         }
@@ -211,7 +206,7 @@ public abstract class AgentCommand extends Command {
 
     private void say(Advice line) {
         if (output().isJson()) output().event("log", Map.of("text", line.text()));
-        else output().done(output().wording(ReasonLines.excerpt(line, output()), line));
+        else output().done(output().isForPerson() ? ReasonLines.excerpt(line, output()) : line);
     }
 
     private PeerName chooseName(String wanted) throws IOException, AgentException, InterruptedException {

@@ -38,15 +38,14 @@ public final class DemoCommand extends Command {
         try (Demo demo = new Demo(launcher, output()::paragraph)) {
             Thread cleanUp = new Thread(() -> closeQuietly(demo), "demo clean-up");
             Runtime.getRuntime().addShutdownHook(cleanUp); // Ctrl-C ends the JVM without coming back here
-            // With --once, the pages are gone before a person could open them. A pipe keeps its released lines.
-            boolean identical = demo.run(!once || !output().isForPerson());
+            // With --once, the pages are gone before a person could open them.
+            boolean identical = demo.run(!once);
             boolean staysUp = !once && identical;
             if (staysUp) demo.showGuestPage();
             output().result(Map.of("identical", identical));
             if (staysUp) {
                 output().line("");
-                output().line(output().wording(
-                                "  Press Ctrl-C to stop the demo.", "  Everything stays up; Ctrl-C ends it."));
+                output().line("  Press Ctrl-C to stop the demo.");
                 new CountDownLatch(1).await();
             }
             Runtime.getRuntime().removeShutdownHook(cleanUp);

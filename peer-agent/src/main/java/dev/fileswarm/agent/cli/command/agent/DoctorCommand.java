@@ -46,7 +46,7 @@ public final class DoctorCommand extends Command {
             return "the setup is fine, but a changed key needs attention";
         if (findings.stream().anyMatch(DoctorCommand::isAboutTags))
             return "the setup is fine, but a tag needs attention";
-        return output().wording("No problems found", "all is well");
+        return "No problems found";
     }
 
     private static boolean isAboutTags(Finding finding) {
@@ -63,12 +63,12 @@ public final class DoctorCommand extends Command {
 
     private void show(Finding finding) {
         String passed = isAboutSubscription(finding) || isAboutKeys(finding) || isAboutTags(finding) ? "note" : "ok";
-        if (finding.why() != null) passed = output().wording("note", passed);
-        String verdict = finding.isFine() ? passed : output().wording("FAIL", "WRONG");
-        String text = output().wording(finding.summary(), finding.found());
+        if (finding.why() != null) passed = "note";
+        String verdict = finding.isFine() ? passed : "FAIL";
+
         output().line(
                         (finding.isFine() ? Style.SUCCESS : Style.ERROR).of(String.format("%-5s", verdict)),
-                        Style.PLAIN.of(String.format(" %-10s %s", finding.about(), text)));
+                        Style.PLAIN.of(String.format(" %-10s %s", finding.about(), finding.found())));
         if (finding.why() != null) output().line("        why: " + finding.why());
         String whatToTry = invocation().adviceRenderer().renderIfAny(finding.whatToTry());
         if (whatToTry != null) output().line("        try: " + whatToTry);

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.AgentSettings;
 import dev.fileswarm.agent.app.daemon.StartCheck;
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.text.Advice;
@@ -15,7 +16,6 @@ import dev.fileswarm.agent.cli.access.SharedHome;
 import dev.fileswarm.agent.cli.failure.Failures;
 import dev.fileswarm.agent.cli.home.ConfiguredSubscriptions;
 import dev.fileswarm.agent.cli.home.Home;
-import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.content.store.DiskRoom;
@@ -71,7 +71,7 @@ final class Examination {
         look("clock", () -> clock(tracker[0]));
         look("credential", () -> credential(tracker[0]));
         boolean isSignedIn = findings.getLast().isFine();
-        look("ports", () -> new Reachability(invocation, settings(), isSignedIn ? tracker[0] : null).check());
+        look("ports", () -> ports(isSignedIn ? tracker[0] : null));
         look("disk", this::disk);
         findings.addAll(PlatformCheck.current().findings());
         if (isSignedIn && tracker[0] != null && findings.getFirst().isFine()) {
@@ -101,6 +101,13 @@ final class Examination {
         }
     }
 
+    /** An agent of another release is a problem to report, and is not restarted. */
+    private Finding ports(TrackerInfo tracker) throws IOException, AgentException, InterruptedException {
+        Optional<LocalApiAddress> address = invocation.agent().address();
+        if (address.isPresent()) address.get().requireThisRelease();
+        return new Reachability(invocation, settings(), tracker).check();
+    }
+
     private Optional<SubscriptionList> storedSubscriptions() {
         try {
             return Optional.of(SubscriptionList.load(
@@ -115,7 +122,7 @@ final class Examination {
     /** A running agent makes the check, because its credentials may differ from this command's. */
     private Finding bucket(BucketPath prefix, List<Finding> unserved)
             throws AgentException, IOException, InterruptedException {
-        Optional<AgentService> agent = invocation.agent().running();
+        Optional<AgentService> agent = invocation.agent().ofThisRelease();
         BucketAccess access = agent.isPresent()
                 ? agent.get().subscriptions().checkBucket(prefix)
                 : Buckets.check(invocation.surroundings().environment(), prefix);
@@ -142,7 +149,7 @@ final class Examination {
         try {
             findings.addAll(UnservedTags.findings(invocation));
         } catch (IOException | CommandFailure e) {
-            // The tracker has its own check, and an earlier one has no artifacts.
+            // The tracker has its own check.
         }
     }
 
@@ -175,8 +182,7 @@ final class Examination {
         MetricsAddress.configured(invocation.config());
         invocation.config().sharedFolder(); // no agent needs it, but offer does
         if (!Files.exists(home.folder())) {
-            return Finding.fine("home", home.folder() + " is not there yet; fileswarm register NAME makes it")
-                    .onTerminal(home.folder() + " does not exist yet");
+            return Finding.fine("home", home.folder() + " does not exist yet");
         }
         FileModes.requireSupported(home.folder());
         for (Path secret : home.secretFiles()) {
@@ -191,11 +197,10 @@ final class Examination {
         for (Path folder : List.of(home.folder(), home.file(HomeFile.LOGS), home.file(HomeFile.STORE))) {
             if (!Files.exists(folder) || (Files.isDirectory(folder) && Files.isWritable(folder))) continue;
             return Finding.wrong(
-                            "home",
-                            folder + " cannot be written",
-                            "it is not a folder that this user may write to",
-                            "ls -ld " + folder)
-                    .onTerminal("cannot write to " + folder);
+                    "home",
+                    "cannot write to " + folder,
+                    "it is not a folder that this user may write to",
+                    "ls -ld " + folder);
         }
         SharedHome.refuse(home);
         StartCheck.checkFiles(settings, invocation.agent().isRunning());
@@ -208,70 +213,54 @@ final class Examination {
         Optional<String> joined = home.trackerId();
         if (joined.isPresent() && !joined.get().equals(answer[0].trackerId())) {
             return Finding.wrong(
-                            "tracker",
-                            url + " is not the one that this home belongs to",
-                            "its id is " + answer[0].trackerId() + ", but this home joined " + joined.get(),
-                            "check the address, or use a separate --home DIR for this tracker")
-                    .onTerminal(url + " is not the tracker that this home joined");
+                    "tracker",
+                    url + " is not the tracker that this home joined",
+                    "its id is " + answer[0].trackerId() + ", but this home joined " + joined.get(),
+                    "check the address, or use a separate --home DIR for this tracker");
         }
         return Finding.fine(
-                        "tracker",
-                        url + " answers, version " + answer[0].version() + (answer[0].open() ? ", open" : ", closed"))
-                .onTerminal(url + " (version " + answer[0].version() + (answer[0].open() ? ", open)" : ", closed)"));
+                "tracker", url + " (version " + answer[0].version() + (answer[0].open() ? ", open)" : ", closed)"));
     }
 
     private Finding clock(TrackerInfo tracker) {
         if (tracker == null || tracker.serverTime() == null) {
-            return Finding.fine("clock", "not compared: the tracker does not answer")
-                    .onTerminal("not checked: the tracker is unreachable");
+            return Finding.fine("clock", "not checked: the tracker is unreachable");
         }
         Duration off = Duration.between(tracker.serverTime(), Instant.now());
         if (off.abs().compareTo(CLOCK_TOLERANCE) <= 0) {
             return Finding.fine("clock", "within " + Math.max(1, off.abs().toSeconds()) + " s of the tracker's");
         }
         return Finding.wrong(
-                        "clock",
-                        "this clock is " + off.abs().toSeconds() + " s " + (off.isNegative() ? "behind" : "ahead of")
-                                + " the tracker's",
-                        "an agent with a wrong clock can reject valid credentials as expired",
-                        "set the clock of whichever machine is wrong: timedatectl set-ntp true")
-                .onTerminal("this machine's clock is "
-                        + invocation.tracker().clock().describeSkew());
+                "clock",
+                "this machine's clock is " + invocation.tracker().clock().describeSkew(),
+                "an agent with a wrong clock can reject valid credentials as expired",
+                "set the clock of whichever machine is wrong: timedatectl set-ntp true");
     }
 
     private Finding credential(TrackerInfo tracker) throws IOException {
         Optional<PeerName> name = invocation.member().name();
         if (name.isEmpty()) {
             return Finding.wrong(
-                            "credential",
-                            "this home has no name at a tracker yet",
-                            "a name is needed to share and download",
-                            FirstSteps.howToGetName(invocation))
-                    .onTerminal("not registered");
+                    "credential",
+                    "not registered",
+                    "a name is needed to share and download",
+                    FirstSteps.howToGetName(invocation));
         }
-        if (tracker == null)
-            return Finding.fine("credential", name.get() + "; not tried: the tracker does not answer")
-                    .onTerminal("not checked: the tracker is unreachable");
+        if (tracker == null) return Finding.fine("credential", "not checked: the tracker is unreachable");
         PeerInfo self;
         try {
             self = invocation.member().write(asked -> asked.peer(name.get()));
         } catch (TrackerProblemException e) {
             if (!e.is(ProblemCode.UNKNOWN_PEER)) throw e;
             return Finding.wrong(
-                            "credential",
-                            "the tracker does not know " + name.get() + " any more",
-                            "the name was deregistered or removed by the operator, or the tracker's data was reset",
-                            Advice.ofCommand("register " + name.get())
-                                    .and("; if that is refused, ask the operator for a join link"))
-                    .onTerminal(name.get() + " is no longer registered");
+                    "credential",
+                    name.get() + " is no longer registered",
+                    "the name was deregistered or removed by the operator, or the tracker's data was reset",
+                    Advice.ofCommand("register " + name.get())
+                            .and("; if that is refused, ask the operator for a join link"));
         }
-        String expiry = new SessionFile(home.file(HomeFile.SESSION))
-                .read()
-                .map(SessionFile.Stored::credentialExpiresAt)
-                .map(until -> ", credential until " + until)
-                .orElse("");
-        return Finding.fine("credential", "signed in as " + self.name() + expiry)
-                .onTerminal("signed in as " + self.name());
+
+        return Finding.fine("credential", "signed in as " + self.name());
     }
 
     private Finding disk() throws IOException {
@@ -283,11 +272,10 @@ final class Examination {
         String room = Sizes.of(freeHereBytes) + " free here";
         if (Files.getFileStore(here).isReadOnly()) {
             return Finding.wrong(
-                            "disk",
-                            "nothing can be written here",
-                            "the file system is read-only",
-                            Advice.of("download elsewhere: ").command("get FILE --into DIR"))
-                    .onTerminal("cannot write to the current folder");
+                    "disk",
+                    "cannot write to the current folder",
+                    "the file system is read-only",
+                    Advice.of("download elsewhere: ").command("get FILE --into DIR"));
         }
         if (Math.min(freeAtHomeBytes, freeHereBytes) < LITTLE_ROOM_BYTES) {
             return Finding.wrong(
@@ -296,6 +284,6 @@ final class Examination {
                     "less than 1 GiB is free",
                     Advice.of("free some space, or download elsewhere: ").command("get FILE --into DIR"));
         }
-        return Finding.fine("disk", room).onTerminal(Sizes.of(freeHereBytes) + " free in the current folder");
+        return Finding.fine("disk", Sizes.of(freeHereBytes) + " free in the current folder");
     }
 }

@@ -9,24 +9,22 @@ import org.jspecify.annotations.Nullable;
  * The result of one check of {@code doctor}.
  *
  * @param about home, tracker, clock, credential, ports or disk
- * @param found the text for pipes and JSON, which scripts may match
- * @param summary the text for a terminal
  */
 @NullMarked
 record Finding(
         String about,
         boolean isFine,
         String found,
-        String summary,
+
         @Nullable String why,
         Advice whatToTry) {
     static Finding fine(String about, String found) {
-        return new Finding(about, true, found, found, null, Advice.NONE);
+        return new Finding(about, true, found, null, Advice.NONE);
     }
 
     /** A hint that does not count as a problem, because its cause may lie with another machine. */
     static Finding caution(String about, String found, String why, Advice whatToTry) {
-        return new Finding(about, true, found, found, why, whatToTry);
+        return new Finding(about, true, found, why, whatToTry);
     }
 
     static Finding caution(String about, String found, String why, String whatToTry) {
@@ -38,14 +36,10 @@ record Finding(
     }
 
     static Finding wrong(String about, String found, @Nullable String why, Advice whatToTry) {
-        return new Finding(about, false, found, found, why, whatToTry);
+        return new Finding(about, false, found, why, whatToTry);
     }
 
     static Finding of(String about, CommandFailure failure) {
         return wrong(about, String.valueOf(failure.getMessage()), failure.why(), failure.whatToTry());
-    }
-
-    Finding onTerminal(String text) {
-        return new Finding(about, isFine, found, text, why, whatToTry);
     }
 }

@@ -59,11 +59,7 @@ public final class LimitCommand extends Command {
 
     private void show(String direction, long limit, long bytesPerSecond, long bytes) {
         output().line(String.format(
-                "%-5s %s, now %s, %s %s",
-                direction + ":",
-                Rates.ofLimit(limit),
-                Count.rate(bytesPerSecond),
-                Sizes.of(bytes),
-                output().wording("total", "in all")));
+                "%-5s %s, now %s, %s total",
+                direction + ":", Rates.ofLimit(limit), Count.rate(bytesPerSecond), Sizes.of(bytes)));
     }
 }

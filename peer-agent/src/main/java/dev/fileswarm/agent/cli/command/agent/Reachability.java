@@ -5,7 +5,6 @@ import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.daemon.PortSettings;
 import dev.fileswarm.agent.base.layout.HomeFile;
-import dev.fileswarm.agent.base.model.AgentVersion;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -83,10 +82,9 @@ final class Reachability {
         }
         if (bind != null && bind.isLoopbackAddress() && settings.host().isEmpty() && mayHaveRemoteMembers()) {
             return wrong(
-                            "other machines cannot connect to this peer",
-                            "the agent is set to listen on " + bind.getHostAddress() + " only",
-                            "remove " + invocation.config().locate("bind"))
-                    .onTerminal(UNREACHABLE);
+                    UNREACHABLE,
+                    "the agent is set to listen on " + bind.getHostAddress() + " only",
+                    "remove " + invocation.config().locate("bind"));
         }
         Optional<String> service = BackgroundAgent.service(invocation);
         if (service.isPresent()) {
@@ -101,13 +99,7 @@ final class Reachability {
                     "nobody can download the files that you offer from this machine",
                     Advice.of("start it: ").command("peer"));
         }
-        return Finding.fine(
-                        ABOUT,
-                        "no agent runs; "
-                                + (ports.first() == 0
-                                        ? "any free one will do"
-                                        : "port " + free.getAsInt() + " is free"))
-                .onTerminal("not tested: the agent is not running");
+        return Finding.fine(ABOUT, "not tested: the agent is not running");
     }
 
     private Finding ofRunning(AgentService agent) throws IOException, AgentException, InterruptedException {
@@ -118,17 +110,15 @@ final class Reachability {
                     DuplicateIdentity.CAUSE,
                     DuplicateIdentity.cure(status.name()));
         }
-        String listening = "the agent listens on " + StatusCommand.ports(status);
-        if (tracker == null) return Finding.fine(ABOUT, listening);
+        if (tracker == null) return Finding.fine(ABOUT, "the agent listens on " + StatusCommand.ports(status));
         Optional<Finding> denied = PlatformCheck.ofAgentWithoutRoute(Platform.current(), status.trackerState());
         if (denied.isPresent()) return denied.get();
         List<PeerEndpoint> listed = listing();
         if (listed.stream().allMatch(address -> address.tcpPort() == 0)) {
             return wrong(
-                            listening + ", but the tracker knows no address",
-                            "the agent is not online",
-                            Advice.ofCommand("status"))
-                    .onTerminal("the tracker has no address for this machine");
+                    "the tracker has no address for this machine",
+                    "the agent is not online",
+                    Advice.ofCommand("status"));
         }
         if (isLocalOnly(listed) && mayHaveRemoteMembers()) {
             for (int polls = 0; polls < MAX_POLLS && isLocalOnly(listed); polls++) {
@@ -137,10 +127,8 @@ final class Reachability {
             }
             if (isLocalOnly(listed)) return localOnly(listed.getFirst());
         }
-        if (AgentVersion.CURRENT.equals(status.version())) {
-            Optional<ConnectivityService.Paths> paths = agent.connectivity().testIfClosed();
-            if (paths.isPresent()) return closed(listening, paths.get());
-        }
+        Optional<ConnectivityService.Paths> paths = agent.connectivity().testIfClosed();
+        if (paths.isPresent()) return closed(paths.get());
         PeerEndpoint reached = verify(listed);
         Optional<Finding> isolated = otherIpVersion(listed);
         if (isolated.isPresent()) return isolated.get();
@@ -150,14 +138,10 @@ final class Reachability {
                 .map(Object::toString)
                 .collect(Collectors.joining(", "));
         return Finding.fine(
-                        ABOUT,
-                        listening + ", and the tracker has reached it at " + reached.host() + " port "
-                                + reached.tcpPort())
-                .onTerminal(
-                        "reachable at " + reachable + (reached.isLoopback() ? " (tested from this machine only)" : ""));
+                ABOUT, "reachable at " + reachable + (reached.isLoopback() ? " (tested from this machine only)" : ""));
     }
 
-    private Finding closed(String listening, ConnectivityService.Paths paths) {
+    private Finding closed(ConnectivityService.Paths paths) {
         if (!paths.unreachable().isEmpty()) {
             String found = "no path to " + paths.describeUnreachable();
             String why = "this machine is behind NAT or a firewall, and cannot connect there either";
@@ -171,16 +155,14 @@ final class Reachability {
                         ? "not tested: no other agent is online"
                         : "tested with " + paths.connected())
                 + ")";
-        String found = listening + ", " + summary;
-        if (settings.host().isEmpty() && settings.tcp().forwarded() == 0)
-            return Finding.fine(ABOUT, found).onTerminal(summary);
+
+        if (settings.host().isEmpty() && settings.tcp().forwarded() == 0) return Finding.fine(ABOUT, summary);
         return Finding.caution(
-                        ABOUT,
-                        found,
-                        "the tracker cannot connect to the host or port that the settings advertise",
-                        "check the port forwarding, or remove \"host\" and \"tcp-port\" from "
-                                + invocation.home().file(HomeFile.CONFIG))
-                .onTerminal(summary);
+                ABOUT,
+                summary,
+                "the tracker cannot connect to the host or port that the settings advertise",
+                "check the port forwarding, or remove \"host\" and \"tcp-port\" from "
+                        + invocation.home().file(HomeFile.CONFIG));
     }
 
     /** Has the tracker connect to the first address, or else to the others: the first may be that of a proxy. */
@@ -207,12 +189,11 @@ final class Reachability {
 
     private Finding localOnly(PeerEndpoint listed) {
         return wrong(
-                        "other machines cannot connect to this peer",
-                        "it is listed only at " + listed.host()
-                                + ": the agent listens on loopback, or reaches the tracker through a tunnel or a proxy",
-                        "check \"bind\" and --bind, or set \"host\" in "
-                                + invocation.home().file(HomeFile.CONFIG) + "; then restart the agent")
-                .onTerminal(UNREACHABLE);
+                UNREACHABLE,
+                "it is listed only at " + listed.host()
+                        + ": the agent listens on loopback, or reaches the tracker through a tunnel or a proxy",
+                "check \"bind\" and --bind, or set \"host\" in "
+                        + invocation.home().file(HomeFile.CONFIG) + "; then restart the agent");
     }
 
     /** Finds an online agent that has no IP version in common with this one. */
@@ -224,16 +205,13 @@ final class Reachability {
                         && !ipVersions(peer.addresses()).equals(own))
                 .findFirst()
                 .map(peer -> Finding.caution(
-                                ABOUT,
-                                peer.name() + " may be unable to connect to this peer",
-                                invocation.output().wording("this machine", "this peer") + " is listed only with "
-                                        + own.iterator().next() + ", and " + peer.name()
-                                        + " only with "
-                                        + ipVersions(peer.addresses())
-                                                .iterator()
-                                                .next(),
-                                "give one of the two machines both IP versions, and let the tracker connect to it over both")
-                        .onTerminal(peer.name() + " may be unable to connect to this machine"));
+                        ABOUT,
+                        peer.name() + " may be unable to connect to this machine",
+                        "this machine is listed only with "
+                                + own.iterator().next() + ", and " + peer.name()
+                                + " only with "
+                                + ipVersions(peer.addresses()).iterator().next(),
+                        "give one of the two machines both IP versions, and let the tracker connect to it over both"));
     }
 
     /** Empty if that cannot be told, as for a host name. */

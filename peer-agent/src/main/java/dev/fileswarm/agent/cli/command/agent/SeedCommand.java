@@ -109,7 +109,7 @@ public final class SeedCommand extends AgentCommand {
             public void started(OfferReport report) {
                 isSeeding = true;
                 say("seeding " + seeded + ": " + Count.of(report.offered() + report.alreadyOffered(), "file")
-                        + output().wording(", watching for changes", ", and what comes to it"));
+                        + ", watching for changes");
             }
         });
     }

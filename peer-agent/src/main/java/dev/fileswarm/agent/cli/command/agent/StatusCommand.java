@@ -2,6 +2,8 @@ package dev.fileswarm.agent.cli.command.agent;
 
 import dev.fileswarm.agent.app.daemon.DuplicateIdentity;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
+import dev.fileswarm.agent.app.localapi.LocalApiAddress;
+import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
@@ -21,7 +23,6 @@ import dev.fileswarm.agent.service.history.HistoryUsage;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine;
 
@@ -32,31 +33,45 @@ import picocli.CommandLine;
 public final class StatusCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException {
-        Optional<AgentService> agent = agent().running();
-        if (agent.isEmpty()) return notRunning();
+        Optional<LocalApiAddress> address = agent().address();
+        if (address.isEmpty()) return notRunning();
+        AgentService agent = new LocalApiClient(address.get()).agent();
         AgentStatus status;
         try {
-            status = agent.get().status();
+            status = agent.status();
         } catch (ConnectException e) { // it ended a moment ago, or was killed
             return notRunning();
         }
         output().line(status.name() + " at " + status.tracker() + ": " + status.trackerState());
-        output().line(output().wording("listening on ", "reachable on ") + ports(status) + ", "
-                + Count.of(status.links(), output().wording("connection", "link")));
-        output().line(Count.of(status.shares(), "file") + servedArtifacts() + " shared, "
+        output().line("listening on " + ports(status) + ", " + Count.of(status.links(), "connection"));
+        output().line(Count.of(status.shares(), "file") + (address.get().isOfThisRelease() ? servedArtifacts() : "")
+                + " shared, "
                 + Count.of(status.downloads(), "download")
                 + " running, "
-                + Sizes.of(status.uploadedBytes()) + output().wording(" uploaded", " given to others"));
-        output().line("agent version " + Objects.requireNonNullElse(status.version(), "before 0.3.0"));
+                + Sizes.of(status.uploadedBytes()) + " uploaded");
+        output().line("agent version " + status.version());
         if (Boolean.TRUE.equals(status.duplicateIdentity())) output().warn(DuplicateIdentity.warning(status.name()));
-        SubscriptionHealth.of(agent()).warnings(output()).forEach(output()::warn);
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
-        printHistory(agent.get(), fields);
-        fields.putAll(WatchReport.of(invocation()).print(output()));
-        if (output().isForPerson()) noteUnread(agent.get());
+        printDetails(address.get(), agent, fields);
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    /** An agent of another release tells only its status, and stays as it is. */
+    private void printDetails(LocalApiAddress address, AgentService agent, Map<String, Object> fields)
+            throws IOException {
+        try {
+            address.requireThisRelease();
+        } catch (AgentException e) {
+            output().warn(Advice.of(e.getMessage() + ", so its subscriptions and watches are not shown; ")
+                    .and(e.advice()));
+            return;
+        }
+        SubscriptionHealth.of(agent()).warnings(output()).forEach(output()::warn);
+        printHistory(agent, fields);
+        fields.putAll(WatchReport.of(invocation()).print(output()));
+        if (!output().isJson()) noteUnread(agent);
     }
 
     private void noteUnread(AgentService agent) throws IOException {
@@ -74,25 +89,21 @@ public final class StatusCommand extends Command {
                     .and("\""));
     }
 
-    /** A pipe gets no new line on stdout. */
     private void printHistory(AgentService agent, Map<String, Object> fields) throws IOException {
         HistoryUsage usage;
         try {
             usage = agent.history().usage();
         } catch (AgentException | AgentEndedException | ConnectException e) {
-            return; // it is of an earlier release, or has just ended
+            return; // it has just ended
         }
         fields.put("history", RecordFields.of(usage));
-        if (usage.since() == null || output().isJson()) return;
-        String line = "history: " + Sizes.of(usage.bytes()) + " of " + Sizes.of(usage.budgetBytes()) + ", back to "
-                + Times.local(usage.since().toString());
-        if (output().isForPerson()) output().line(line);
-        else output().note(line);
+        if (usage.since() == null) return;
+        output().line("history: " + Sizes.of(usage.bytes()) + " of " + Sizes.of(usage.budgetBytes()) + ", back to "
+                + Times.local(usage.since().toString()));
     }
 
-    /** Scripts rely on the line without them. */
     private String servedArtifacts() throws IOException {
-        if (!output().isForPerson()) return "";
+
         long count = StoredTrees.served(home().file(HomeFile.STORE)).stream()
                 .map(ServedTree::artifact)
                 .distinct()
@@ -108,7 +119,7 @@ public final class StatusCommand extends Command {
 
     private ExitStatus notRunning() throws IOException {
         SharedHome.describe(home()).ifPresent(output()::warn);
-        output().line(output().wording("the agent is not running", "no agent runs for " + home().folder()));
+        output().line("the agent is not running");
         WatchReport.of(invocation()).print(output());
         output().result(Map.of("running", false, "home", home().folder()));
         return ExitStatus.OK;

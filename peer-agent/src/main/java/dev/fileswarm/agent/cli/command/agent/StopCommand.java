@@ -15,10 +15,7 @@ public final class StopCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, InterruptedException {
         boolean wasRunning = Leaving.stopAgent(invocation());
-        output().done(
-                        wasRunning
-                                ? "stopped"
-                                : output().wording("the agent is not running", "no agent runs for " + home().folder()));
+        output().done(wasRunning ? "stopped" : "the agent is not running");
         output().result(Map.of("stopped", wasRunning));
         return ExitStatus.OK;
     }

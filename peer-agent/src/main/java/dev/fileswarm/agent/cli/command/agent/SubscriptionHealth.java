@@ -30,11 +30,11 @@ record SubscriptionHealth(List<SubscriptionStatus> statuses) {
     /** Asks the running agent. Without one there is nothing to say. */
     static SubscriptionHealth of(AgentClient client) {
         try {
-            Optional<AgentService> agent = client.running();
+            Optional<AgentService> agent = client.ofThisRelease();
             return new SubscriptionHealth(
                     agent.isEmpty() ? List.of() : agent.get().subscriptions().list());
         } catch (AgentException | IOException e) {
-            return new SubscriptionHealth(List.of()); // an agent of another release, or one that has just ended
+            return new SubscriptionHealth(List.of()); // it has just ended
         }
     }
 

@@ -8,29 +8,18 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** Explains the bottlenecks of a download on a terminal. Pipes get {@code BoundLines}, whose text scripts rely on. */
+/** Explains the bottlenecks of a download. */
 @NullMarked
 final class Bottlenecks {
     private static final int MAX_LISTED = 5;
-    private static final Set<String> PLAIN_IN_PIPE =
-            Set.of(Bound.FINISHED, Bound.FAILED, Bound.NO_SOURCE, Bound.LOCAL_STEP, Bound.SITE_LINE);
 
     private Bottlenecks() {}
 
     /** One sentence per bottleneck, the current one first. */
     static List<Advice> of(WhyReport report) {
         return report.bounds().stream().map(bound -> explain(bound, report)).toList();
-    }
-
-    /** The sentences, for stderr, of the bottlenecks whose piped text is hard to read, or does not say what to do. */
-    static List<Advice> notesForPipe(WhyReport report) {
-        return report.bounds().stream()
-                .filter(bound -> bound.lost() != null || !PLAIN_IN_PIPE.contains(bound.bound()))
-                .map(bound -> explain(bound, report))
-                .toList();
     }
 
     private static Advice explain(Bound bound, WhyReport report) {
@@ -87,7 +76,7 @@ final class Bottlenecks {
                 Advice.of("the limit is the line into site " + bound.why() + ", or the senders beyond it ("
                         + Count.rate(bound.bytesPerSecond()) + ")");
             case Bound.GROWING -> Advice.of("no bottleneck yet; the speed is still ramping up");
-            default -> Advice.of(bound.bound()); // reported by a newer agent
+            default -> throw new IllegalArgumentException("unknown bound " + bound.bound());
         };
     }
 

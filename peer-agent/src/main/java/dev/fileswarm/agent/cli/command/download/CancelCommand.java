@@ -42,7 +42,7 @@ public final class CancelCommand extends DownloadCommand {
                 output().note("deleted the partial data of "
                         + Printable.escaped(pathOf(download).toString()));
             } else {
-                output().done(DownloadTable.cancellation(output(), download));
+                output().done(DownloadTable.cancellation(download));
                 cancelled.add(download);
             }
         }

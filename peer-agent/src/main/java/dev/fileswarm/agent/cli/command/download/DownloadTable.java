@@ -18,13 +18,14 @@ import java.util.stream.Collectors;
 public final class DownloadTable {
     private DownloadTable() {}
 
+    /** In a pipe, the column FILE always has the file name, and the reference goes to stderr. */
     static void show(Output output, List<DownloadStatus> downloads, String whenEmpty) {
         Table table = new Table(output, "download", "FILE", "STATE", "DONE", "SIZE", "SPEED", "LEFT", "")
                 .optional("LEFT", "SIZE", "SPEED");
         Map<String, Long> countByName = downloads.stream()
-                .collect(Collectors.groupingBy(download -> name(download).on(output), Collectors.counting()));
+                .collect(Collectors.groupingBy(download -> name(download).toString(), Collectors.counting()));
         for (DownloadStatus download : downloads) {
-            String name = name(download).on(output);
+            String name = output.isForPerson() ? name(download).toString() : download.name();
             boolean needsPath = output.isForPerson() && countByName.getOrDefault(name, 0L) > 1;
             table.add(
                     RecordFields.of(download),
@@ -34,10 +35,13 @@ public final class DownloadTable {
                     Sizes.of(output.isForPerson() ? selectedBytes(download) : download.totalBytes()),
                     download.bytesPerSecond() == 0 ? "-" : Count.rate(download.bytesPerSecond()),
                     download.secondsLeft() == null ? "-" : Sizes.time(download.secondsLeft()),
-                    output.wording(remark(download), pipedRemark(download)));
+                    remark(download));
         }
         table.print(whenEmpty);
-        downloads.forEach(download -> name(download).noteIfPiped(output));
+        if (output.isForPerson() || output.isJson()) return;
+        for (DownloadStatus download : downloads) {
+            if (download.reference() != null) output.note(download.name() + " is " + download.reference());
+        }
     }
 
     /** The total of a finished part is that of its whole version, which scripts may rely on. */
@@ -58,40 +62,28 @@ public final class DownloadTable {
         String left = download.secondsLeft() == null ? "" : "  " + Sizes.time(download.secondsLeft()) + " left";
         String state = download.state().equals(DownloadStatus.RUNNING) ? "" : "  " + download.state();
         String remark = remark(download);
-        return name(download).forPerson() + "  " + percent(download) + " of " + Sizes.of(download.totalBytes()) + speed
-                + left + state + (remark.isEmpty() ? "" : "  " + remark);
+        return name(download) + "  " + percent(download) + " of " + Sizes.of(download.totalBytes()) + speed + left
+                + state + (remark.isEmpty() ? "" : "  " + remark);
     }
 
     /** How far it had come when something was done to it; what it does from now on is not known yet. */
-    static String standing(Output output, DownloadStatus download) {
-        String problem = download.problem() == null
-                ? ""
-                : output.wording("; last error: ", "; it had failed: ") + download.problem();
-        return name(download).on(output) + " at " + percent(download) + " of " + Sizes.of(download.totalBytes())
-                + problem;
+    static String standing(DownloadStatus download) {
+        String problem = download.problem() == null ? "" : "; last error: " + download.problem();
+        return name(download) + " at " + percent(download) + " of " + Sizes.of(download.totalBytes()) + problem;
     }
 
-    /** A failed update may have all of its data, so a person is told its state instead of a percentage. */
-    static String cancellation(Output output, DownloadStatus download) {
-        String name = name(download).on(output);
-        if (output.isForPerson() && download.state().equals(DownloadStatus.FINISHED))
+    /** A failed update may have all of its data, so the sentence gives its state instead of a percentage. */
+    static String cancellation(DownloadStatus download) {
+        DownloadName name = name(download);
+        if (download.state().equals(DownloadStatus.FINISHED))
             return "removed the finished download of " + name + " from the list";
-        if (output.isForPerson() && download.problem() != null)
-            return "cancelled the failed download of " + name + ": " + download.problem();
-        return "cancelled " + standing(output, download);
+        if (download.problem() != null) return "cancelled the failed download of " + name + ": " + download.problem();
+        return "cancelled " + standing(download);
     }
 
     private static String percent(DownloadStatus download) {
         long total = download.totalBytes();
         return (total == 0 ? 100 : download.bytes() * 100 / total) + " %";
-    }
-
-    /** The released wording, which scripts may match. */
-    private static String pipedRemark(DownloadStatus download) {
-        if (download.problem() != null) return download.problem() + "; \"resume\" goes on with it";
-        if (download.state().equals(DownloadStatus.PARTIAL))
-            return "the chunks that were asked for; \"resume\" fetches the others";
-        return StoredDownloads.QUEUED.equals(download.waitingFor()) ? StoredDownloads.QUEUED : remark(download);
     }
 
     private static String remark(DownloadStatus download) {

@@ -29,13 +29,14 @@ record DryRun(FetchEstimate estimate) implements GetResult {
 
     @Override
     public void print(Output output) {
-        String name = output.wording(Path.of(estimate.file()).getFileName().toString(), estimate.file());
+        String name =
+                output.isForPerson() ? Path.of(estimate.file()).getFileName().toString() : estimate.file();
         if (estimate.fetchBytes() == 0 && estimate.filesWritten() == 0 && estimate.filesRemoved() == 0) {
             output.line(name + ": nothing to download");
             return;
         }
         // Blocks also hold padding, and bytes of unselected files.
-        String relation = output.wording(estimate.fetchBytes() > estimate.size() ? " for " : " of ", " of ");
+        String relation = estimate.fetchBytes() > estimate.size() ? " for " : " of ";
         output.line(name + ": would fetch at most " + Sizes.of(estimate.fetchBytes()) + relation
                 + Sizes.of(estimate.size()) + ", write " + Count.of(estimate.filesWritten(), "file")
                 + (estimate.filesRemoved() == 0 ? "" : ", remove " + estimate.filesRemoved()));

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.download.TreeReport;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.history.Extras;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** Names the files that a restored folder has besides those of its version. */
@@ -34,12 +35,7 @@ final class ExtraNotes {
 
     /** Fails unless {@code --delete} has removed them all. */
     static void requireDeleted(Output output, TreeReport tree, Path target) {
-        Extras extra = tree.extra();
-        if (extra == null)
-            throw new CommandFailure(
-                    ErrorCode.OTHER_VERSION,
-                    "the files are in place, but the running agent has ignored --delete",
-                    Advice.toRepeat("stop it, and repeat the command: ").command("stop"));
+        Extras extra = Objects.requireNonNull(tree.extra(), "the report of a download with --delete");
         if (extra.files().count() == 0) return;
         if (tree.superseded() != null && !output.isJson()) SupersededNotes.print(output, tree.superseded(), target);
         throw new CommandFailure(

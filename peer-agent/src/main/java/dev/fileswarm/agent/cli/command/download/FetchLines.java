@@ -26,11 +26,10 @@ public final class FetchLines {
     /** Prints the short result on one line. To fit, it drops the folder, then details, and then abbreviates the name. */
     public static void printSummary(Output output, String path, FetchReport report) {
         int cells = output.columns() - VERIFIED.length();
-        // A piped shell prints this line too, and scripts rely on its form.
-        boolean showsWire = output.isForPerson() && hasShrunk(report);
-        String full = figures(report, /* isBrief= */ false, showsWire);
+
+        String full = figures(report, /* isBrief= */ false);
         String name = TextWidth.of(path + full) <= cells ? path : path.substring(path.lastIndexOf('/') + 1);
-        String figures = TextWidth.of(name + full) <= cells ? full : figures(report, /* isBrief= */ true, showsWire);
+        String figures = TextWidth.of(name + full) <= cells ? full : figures(report, /* isBrief= */ true);
         int nameCells = Math.max(MIN_NAME_CELLS, cells - TextWidth.of(figures));
         output.line(
                 Style.STRONG.of(TextWidth.abbreviate(name, nameCells)),
@@ -40,14 +39,15 @@ public final class FetchLines {
 
     /** Returns the short result as plain text. */
     public static String summary(String name, FetchReport report) {
-        return name + figures(report, /* isBrief= */ false, hasShrunk(report)) + VERIFIED;
+        return name + figures(report, /* isBrief= */ false) + VERIFIED;
     }
 
     private static boolean hasShrunk(FetchReport report) {
         return report.wireBytes() > 0 && report.wireBytes() < SHRUNK_SHARE * report.bytes();
     }
 
-    private static String figures(FetchReport report, boolean isBrief, boolean showsWire) {
+    private static String figures(FetchReport report, boolean isBrief) {
+        boolean showsWire = hasShrunk(report);
         TreeReport tree = report.tree();
         String what = tree != null
                 ? Count.of(tree.files(), "file") + ", " + Sizes.of(tree.size())

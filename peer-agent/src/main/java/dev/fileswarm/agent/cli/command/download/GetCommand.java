@@ -362,7 +362,7 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
     /** A folder that only the agent has is not created here, where it would then be a different one. */
     private FetchRequest prepare(Destination destination, FetchRequest request) throws IOException, AgentException {
         if (destination.isStdout() || Files.isDirectory(destination.folder())) return destination.prepare(request);
-        Optional<LocalApiAddress> address = agent().address();
+        Optional<LocalApiAddress> address = agent().callableAddress();
         if (address.isEmpty() || !new LocalApiClient(address.get()).isAgentsOwn(request.target()))
             return destination.prepare(request);
         output().note("only the agent has "

@@ -37,7 +37,7 @@ interface GetResult {
             else printDetails(output);
         }
 
-        /** The line that scripts read stays as it is, so the savings go to standard error. */
+        /** Scripts read the path and the id from these lines. */
         private void printDetails(Output output) {
             FetchLines.details(report.file(), report).forEach(output::line);
             if (report.bytes() > 0 && (verbose || report.reusedBytes() > 0)) output.note(FetchLines.savings(report));
@@ -73,13 +73,9 @@ interface GetResult {
                         .command("resume")
                         .and("\" to continue"));
             } else {
-                output.done(output.wording(
-                        Advice.of((wasRunning ? "already downloading " : "downloading ") + what + "; see \"")
-                                .command("downloads")
-                                .and("\""),
-                        Advice.of((wasRunning ? "already fetching " : "fetching ") + what + "; \"")
-                                .command("downloads")
-                                .and("\" shows how far")));
+                output.done(Advice.of((wasRunning ? "already downloading " : "downloading ") + what + "; see \"")
+                        .command("downloads")
+                        .and("\""));
             }
         }
 

@@ -22,7 +22,7 @@ public final class PauseCommand extends DownloadCommand {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<DownloadStatus> paused = downloads().pause(chosen());
-        for (DownloadStatus download : paused) output().done("paused " + DownloadTable.standing(output(), download));
-        return tell(paused, output().wording("no download is running", "nothing runs"));
+        for (DownloadStatus download : paused) output().done("paused " + DownloadTable.standing(download));
+        return tell(paused, "no download is running");
     }
 }

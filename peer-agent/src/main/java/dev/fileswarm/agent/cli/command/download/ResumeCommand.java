@@ -22,8 +22,7 @@ public final class ResumeCommand extends DownloadCommand {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<DownloadStatus> resumed = downloads().resume(chosen());
-        for (DownloadStatus download : resumed)
-            output().done(output().wording("resumed ", "going on with ") + DownloadTable.standing(output(), download));
+        for (DownloadStatus download : resumed) output().done("resumed " + DownloadTable.standing(download));
         return tell(resumed, "nothing is paused");
     }
 }

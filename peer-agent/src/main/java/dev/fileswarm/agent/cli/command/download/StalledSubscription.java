@@ -36,11 +36,8 @@ record StalledSubscription(SubscriptionStatus status) {
         output.event(state.toString(), Map.of("artifact", status.artifact(), "why", reason.text()));
         String subject = status.wantedVersion() == null ? "the subscription" : "v" + status.wantedVersion();
         String heading = status.artifact() + ": " + subject + (state == State.FAILED ? " has failed" : " is pending");
-        if (output.isPipedText()) {
-            output.note(Advice.of(heading + ": ").and(reason)); // piped stdout lists only downloads
-        } else {
-            output.line(heading);
-            output.paragraph("  ", reason);
-        }
+
+        output.line(heading);
+        output.paragraph("  ", reason);
     }
 }

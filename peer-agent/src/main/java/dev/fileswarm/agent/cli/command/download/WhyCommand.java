@@ -7,7 +7,6 @@ import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.download.job.StoredDownloads;
-import dev.fileswarm.agent.service.download.BoundLines;
 import dev.fileswarm.agent.service.download.WhyReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -41,7 +40,7 @@ public final class WhyCommand extends Command {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<StalledSubscription> stalled = stalledSubscriptions();
         List<WhyReport> reports = reportsBeside(stalled);
-        if (reports.isEmpty() && (stalled.isEmpty() || !output().isForPerson())) output().done("no downloads");
+        if (reports.isEmpty() && stalled.isEmpty()) output().done("no downloads");
         reports.forEach(this::show);
         stalled.forEach(subscription -> subscription.show(output()));
         output().result(Map.of("count", reports.size()));
@@ -80,16 +79,11 @@ public final class WhyCommand extends Command {
         long percent = report.totalBytes() == 0 ? 100 : report.bytes() * 100 / report.totalBytes();
         String rate = report.bytesPerSecond() == 0 ? "" : ", " + Count.rate(report.bytesPerSecond());
         DownloadName name = new DownloadName(report.name(), report.reference());
-        output().line(name.on(output()) + ": " + percent + " % of " + Sizes.of(report.totalBytes()) + rate);
+        output().line(name + ": " + percent + " % of " + Sizes.of(report.totalBytes()) + rate);
         String lead = "  ";
-        for (Advice bound : output().isForPerson() ? Bottlenecks.of(report) : BoundLines.of(report)) {
+        for (Advice bound : Bottlenecks.of(report)) {
             output().paragraph(lead, bound);
             lead = "  also: ";
-        }
-        name.noteIfPiped(output());
-        if (output().isPipedText()) {
-            for (Advice note : Bottlenecks.notesForPipe(report))
-                output().note(Advice.of(name.forPerson() + ": ").and(note));
         }
     }
 }

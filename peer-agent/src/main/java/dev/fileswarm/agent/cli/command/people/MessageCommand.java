@@ -39,7 +39,7 @@ public final class MessageCommand extends Command implements TextArguments.Takes
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         String said = TextArguments.read(text, invocation());
         NamedPeer.people(invocation(), name).message(name, said);
-        boolean waits = output().isForPerson() && isOffline();
+        boolean waits = !output().isJson() && isOffline();
         output().done("sent to " + name + (waits ? ", who is offline; the tracker will deliver it later" : ""));
         output().result(Map.of("to", name));
         return ExitStatus.OK;

@@ -23,13 +23,8 @@ public final class NoticeText {
     private NoticeText() {}
 
     static String of(NoticeEntry entry, Output output) {
-        Advice line = lineOf(entry.notice(), output);
-        return timeOf(entry) + "  " + Printable.of(output.wording(output.render(line), line.text()));
-    }
-
-    /** The notice alone. It may contain control characters. */
-    public static Advice lineOf(Notice notice, Output output) {
-        return output.wording(NoticeLines.onTerminal(notice), NoticeLines.of(notice));
+        Advice line = NoticeLines.of(entry.notice());
+        return timeOf(entry) + "  " + Printable.of(output.render(line));
     }
 
     /** Such as {@code peer-came}. */

@@ -97,7 +97,7 @@ public final class PrivateCommand extends Command implements TextArguments.Takes
     private ExitStatus say(String peer, List<String> words) throws IOException, AgentException, InterruptedException {
         String said = TextArguments.read(words, invocation());
         NamedPeer.people(invocation(), peer).sayPrivate(peer, said);
-        return done(peer, output().wording("sent to " + peer, "said to " + peer));
+        return done(peer, "sent to " + peer);
     }
 
     private ExitStatus list() throws IOException, AgentException {

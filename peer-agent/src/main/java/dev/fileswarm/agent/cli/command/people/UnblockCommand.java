@@ -19,7 +19,7 @@ public final class UnblockCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         agent().start().people().unblock(name);
-        output().done(output().wording("unblocked " + name, name + " is not blocked any more"));
+        output().done("unblocked " + name);
         output().result(Map.of("name", name));
         return ExitStatus.OK;
     }

@@ -52,8 +52,7 @@ final class AutomaticRollback implements RolloutWatch.FailureHandler {
     private CommandFailure follow(CommandFailure failure, RolloutId back) throws InterruptedException {
         Output output = invocation.output();
         if (output.isJson()) output.warn(String.valueOf(failure.getMessage()));
-        output.line("rolling back to " + back.text().onStdout(output)
-                + output.wording(", because v" + id.version() + " has failed", " (was v" + id.version() + ")"));
+        output.line("rolling back to " + back.text() + ", because v" + id.version() + " has failed");
         printEvent("started", back.version());
         try {
             RolloutWatch.await(invocation, back, goal.ofRollback());

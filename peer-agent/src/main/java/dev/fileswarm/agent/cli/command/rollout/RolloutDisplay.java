@@ -6,7 +6,6 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.RecordFields;
-import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.fleet.subscription.SupervisorLease;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
@@ -156,7 +155,7 @@ final class RolloutDisplay {
             String state = (other.halted() || other.paused() ? other.phase() : other.status()).toString();
             Advice line = Advice.of((output.isJson()
                                     ? withTag(other) + " v" + other.version()
-                                    : RolloutId.of(other).text().forPerson())
+                                    : RolloutId.of(other).text().toString())
                             + ": " + state + ", " + other.counts().live() + " of " + other.subscribers()
                             + " live; see: ")
                     .command("rollout status " + ShellWord.of(other.reference()));
@@ -191,9 +190,9 @@ final class RolloutDisplay {
         }
         boolean isSoaking = snapshot.rollout().soaking();
         String phase = isSoaking ? "soaking" : snapshot.rollout().phase().toString();
-        if (!phase.equals(printedSummary)) output.line(RolloutTable.headline(snapshot, VersionText::forScript));
+        if (!phase.equals(printedSummary)) output.line(RolloutTable.headline(snapshot));
         printedSummary = phase;
-        if (isSoaking) output.logProgress(RolloutTable.headline(snapshot, VersionText::forPerson));
+        if (isSoaking) output.logProgress(RolloutTable.headline(snapshot));
         else logSlowest(snapshot);
     }
 

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The ways in which a wait for a rollout fails. Each has exit status 1. JSON errors keep the wording of earlier releases. */
+/** The ways in which a wait for a rollout fails. Each has exit status 1.  */
 final class RolloutFailures {
     static final Advice UNCHECKED_SOAK = Advice.of(
             "no canary has a check or a server, so the soak cannot notice a crash; add --check or --run to subscribe or attach");
@@ -72,7 +72,7 @@ final class RolloutFailures {
         String message = failed.isEmpty()
                 ? "the rollout of " + subject(snapshot.rollout()) + (rollout.halted() ? " is halted" : " failed")
                 : "the rollout of " + subject(snapshot.rollout()) + outcome + failed.size() + " of "
-                        + Count.of(snapshot.subscribers().size(), noun());
+                        + Count.of(snapshot.subscribers().size(), "machine");
 
         return new CommandFailure(
                 rollout.halted() ? ErrorCode.ROLLOUT_HALTED : ErrorCode.ROLLOUT_FAILED,
@@ -84,7 +84,7 @@ final class RolloutFailures {
     /** The same, for a command that does not roll back. It also says which version the machines are left with. */
     CommandFailure failedWithoutRollback(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) {
         CommandFailure failure = failed(snapshot, rollbackTarget);
-        if (output.isJson()) return failure;
+
         Map<Long, Integer> counts = new TreeMap<>();
         for (Subscriber one : snapshot.subscribers()) {
             if (one.liveVersion() != null) counts.merge(one.liveVersion(), 1, Integer::sum);
@@ -96,11 +96,10 @@ final class RolloutFailures {
     }
 
     /** A server that has crashed restarts by itself. A hung server, a halt and a failed update need a retry. */
-    private Advice remedy(RolloutSnapshot snapshot) {
+    private static Advice remedy(RolloutSnapshot snapshot) {
         List<Subscriber> failed = snapshot.failures();
         Advice retry = Advice.ofCommand("rollout retry " + snapshot.argument());
-        boolean awaitsServers = !output.isJson()
-                && !failed.isEmpty()
+        boolean awaitsServers = !failed.isEmpty()
                 && failed.stream()
                         .allMatch(one -> awaitsServer(one, snapshot.rollout().version()));
         if (awaitsServers && failed.stream().anyMatch(RolloutFailures::hangs))
@@ -135,7 +134,7 @@ final class RolloutFailures {
         return recovered.isEmpty() ? null : reasons(recovered);
     }
 
-    private CommandFailure stalled(RolloutSnapshot snapshot, SourceProblem problem) {
+    private static CommandFailure stalled(RolloutSnapshot snapshot, SourceProblem problem) {
         List<Subscriber> waiting = snapshot.in(Standing.WAITING);
         return CommandFailure.relayed(
                 AgentException.Kind.FAILED,
@@ -168,7 +167,7 @@ final class RolloutFailures {
         if (!explained.isEmpty()) why += lineBreak() + reasons(explained);
         return new CommandFailure(
                 ErrorCode.ROLLOUT_TIMEOUT,
-                after(timeout) + snapshot.liveSentence(subject(snapshot.rollout()), noun()),
+                after(timeout) + snapshot.liveSentence(subject(snapshot.rollout())),
                 why.isEmpty() ? null : why,
                 nextStep(snapshot));
     }
@@ -227,18 +226,18 @@ final class RolloutFailures {
                         .command("versions " + ShellWord.of(id.owner() + "/" + id.name())));
     }
 
-    private CommandFailure tooFewCopies(Reference version, int copies, Goal goal) {
+    private static CommandFailure tooFewCopies(Reference version, int copies, Goal goal) {
         return new CommandFailure(
                 ErrorCode.ROLLOUT_TIMEOUT,
                 after(goal.timeout()) + version + " is on " + copies + " of "
-                        + Count.of(goal.copies(), output.isJson() ? "other peer" : "other machine"),
+                        + Count.of(goal.copies(), "other machine"),
                 "keep this machine running until a subscriber or a download has the version");
     }
 
-    private CommandFailure superseded(long version, Rollout newer) {
+    private static CommandFailure superseded(long version, Rollout newer) {
         return new CommandFailure(
                 ErrorCode.ROLLOUT_SUPERSEDED,
-                "the rollout of " + new VersionText(newer.reference(), version).onStderr(output) + " was superseded",
+                "the rollout of " + new VersionText(newer.reference(), version) + " was superseded",
                 "the tag has moved again, to v" + newer.version(),
                 Advice.of("follow the new rollout: ").and(watchCommand(newer.reference())));
     }
@@ -295,14 +294,10 @@ final class RolloutFailures {
 
     /** A terminal indents by itself. */
     private String lineBreak() {
-        return output.wording("\n", "\n    ");
+        return output.isForPerson() ? "\n" : "\n    ";
     }
 
-    private String subject(Rollout rollout) {
-        return RolloutId.of(rollout).text().onStderr(output);
-    }
-
-    private String noun() {
-        return output.isJson() ? "subscriber" : "machine";
+    private static String subject(Rollout rollout) {
+        return RolloutId.of(rollout).text().toString();
     }
 }

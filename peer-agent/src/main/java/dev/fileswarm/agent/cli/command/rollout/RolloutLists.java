@@ -128,7 +128,7 @@ final class RolloutLists {
     private static void noteHealth(
             Output output, Reference tag, long version, int unhealthy, @Nullable Long soakRemainingSeconds) {
         if (output.isJson()) return;
-        String subject = new VersionText(tag, version).forPerson();
+        String subject = new VersionText(tag, version).toString();
         if (soakRemainingSeconds != null)
             output.note(subject + " has " + Sizes.time(soakRemainingSeconds) + " of its soak left");
         if (unhealthy > 0)

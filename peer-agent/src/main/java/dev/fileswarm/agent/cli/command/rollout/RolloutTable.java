@@ -7,7 +7,6 @@ import dev.fileswarm.agent.base.text.WordWrap;
 import dev.fileswarm.agent.cli.output.ProgressText;
 import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.output.Style;
-import dev.fileswarm.agent.cli.output.VersionText;
 import dev.fileswarm.agent.cli.values.Sizes;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot;
 import dev.fileswarm.agent.service.rollout.RolloutSnapshot.Standing;
@@ -69,9 +68,7 @@ final class RolloutTable {
                 .filter(column ->
                         shown.stream().anyMatch(row -> !column.cell().apply(row).isEmpty()))
                 .toList();
-        return Stream.concat(
-                        lines(headline(snapshot, VersionText::forPerson), snapshot, shown, columns).stream(),
-                        awaitedCheck(shown, cells))
+        return Stream.concat(lines(headline(snapshot), snapshot, shown, columns).stream(), awaitedCheck(shown, cells))
                 .map(line -> line.style().of(TextWidth.truncate(line.text(), cells)))
                 .toList();
     }
@@ -100,11 +97,11 @@ final class RolloutTable {
         List<Column> columns = PIPE_COLUMNS.stream()
                 .map(column -> new Column(column.title(), column.cell().andThen(cell -> cell.isEmpty() ? "-" : cell)))
                 .toList();
-        return lines(headline(snapshot, VersionText::forScript), snapshot, snapshot.byUrgency(), columns);
+        return lines(headline(snapshot), snapshot, snapshot.byUrgency(), columns);
     }
 
     /** Such as {@code anna/model:v7: canaries first, 1 of 8 live}. */
-    static String headline(RolloutSnapshot snapshot, Function<VersionText, String> spelling) {
+    static String headline(RolloutSnapshot snapshot) {
         Rollout rollout = snapshot.rollout();
         String phase = switch (rollout.phase()) {
             case STAGING -> "staging everywhere";
@@ -116,7 +113,7 @@ final class RolloutTable {
                 ? "no subscribers"
                 : snapshot.in(Standing.LIVE).size() + " of "
                         + snapshot.subscribers().size() + " live";
-        return spelling.apply(RolloutId.of(rollout).text()) + ": " + phase + ", " + live;
+        return RolloutId.of(rollout).text() + ": " + phase + ", " + live;
     }
 
     private static String canaryPhase(Rollout rollout) {

@@ -117,8 +117,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
             return watch();
         } finally {
             finishTable();
-            if (conclusion != null && output.isForPerson()) output.done(conclusion);
-            else if (conclusion != null) output.note(conclusion);
+            if (conclusion != null) output.done(conclusion);
         }
     }
 
@@ -131,7 +130,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
         } catch (AgentEndedException | ConnectException e) {
             if (Thread.interrupted()) throw (InterruptedException) new InterruptedException().initCause(e);
         } catch (AgentException e) {
-            if (!e.is(ErrorCode.OTHER_VERSION) && !e.is(ErrorCode.AGENT_ENDING)) throw e;
+            if (!e.is(ErrorCode.AGENT_ENDING)) throw e;
         }
         return inThisProcess(invocation).watch(request(), this);
     }
@@ -168,7 +167,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
     @Override
     public void live(RolloutSnapshot snapshot) {
         finishTable();
-        if (!output.isForPerson()) output.done(snapshot.liveSentence(id.text().forScript(), "subscriber"));
+
         conclusion = conclusionOf(snapshot);
         List<Subscriber> offline = snapshot.in(RolloutSnapshot.Standing.OFFLINE);
         if (!offline.isEmpty())
@@ -178,13 +177,12 @@ final class RolloutWatch implements RolloutsService.WatchListener {
         fields.put("rollout", RolloutJson.of(snapshot));
     }
 
-    /** A pipe has had its own sentence, so its stderr gets only the cost. */
-    private @Nullable String conclusionOf(RolloutSnapshot snapshot) {
-        String live = snapshot.liveSentence(id.text().forPerson(), "machine");
-        if (goal.pushStartNanos().isEmpty() || output.isJson()) return output.isForPerson() ? live : null;
+    private String conclusionOf(RolloutSnapshot snapshot) {
+        String live = snapshot.liveSentence(id.text().toString());
+        if (goal.pushStartNanos().isEmpty()) return live;
         Duration took =
                 Duration.ofNanos(System.nanoTime() - goal.pushStartNanos().getAsLong());
-        return output.wording(live, "live") + " " + PushCost.of(snapshot, took);
+        return live + " " + PushCost.of(snapshot, took);
     }
 
     @Override
@@ -192,9 +190,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
         if (count != copies) output.event("copies", Map.of("copies", count, "wanted", goal.copies()));
         copies = count;
         fields.put("copies", count);
-        if (count >= goal.copies())
-            output.done(
-                    id.versionReference() + " is on " + Count.of(count, output.wording("other machine", "other peer")));
+        if (count >= goal.copies()) output.done(id.versionReference() + " is on " + Count.of(count, "other machine"));
         else output.progress("waiting for copies on other machines: " + count + " of " + goal.copies());
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The subscribers of one site, and the bytes that they received from outside it.
  *
- * @param uncounted subscribers that have downloaded without reporting their imports, as earlier agents do
+ * @param uncounted subscribers that have downloaded without reporting their imports, as a REST client may
  */
 @NullMarked
 public record SiteTotal(String site, int subscribers, long live, long bytesImported, long uncounted) {

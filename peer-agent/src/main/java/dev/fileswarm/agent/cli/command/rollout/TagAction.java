@@ -150,7 +150,7 @@ abstract class TagAction extends Command {
         }
     }
 
-    /** Fails before the wait, and not when the rollback is due. That includes a running agent of an earlier release. */
+    /** Fails before the wait, and not when the rollback is due. */
     private void requireRightToRollBack(Reference reference) throws IOException, AgentException, InterruptedException {
         Reference.Tag tag = TagMoves.tagOf(reference);
         Reference owned = new Reference(new ArtifactLookup(invocation()).ownerOf(reference), reference.name(), tag);
@@ -159,7 +159,7 @@ abstract class TagAction extends Command {
 
     void resume(String verb, Rollout rollout, Goal goal) throws IOException, AgentException, InterruptedException {
         agent().start(); // serves the version, if this machine has it
-        output().done(verb + " " + RolloutId.of(rollout).text().onStdout(output()));
+        output().done(verb + " " + RolloutId.of(rollout).text());
         if (!goal.waits())
             output().note(Advice.of("follow it: ").and(RolloutFailures.watchCommand(rollout.reference())));
         await(rollout, goal);

@@ -104,8 +104,7 @@ public final class TagMoves {
         boolean replacesAnother = change.previous() != null && change.previous() != id.version();
         output.done(
                 change.moved()
-                        ? verb + " " + id.text().onStdout(output)
-                                + (replacesAnother ? " (was v" + change.previous() + ")" : "")
+                        ? verb + " " + id.text() + (replacesAnother ? " (was v" + change.previous() + ")" : "")
                         : id.reference() + " is already v" + id.version() + "; no new rollout was started");
         Map<String, @Nullable Object> fields = report(invocation, change, tag.name());
         if (!goal.waits()) {

@@ -70,10 +70,7 @@ public final class ListCommand extends Command {
     private ExitStatus showCurrent() throws IOException {
         Offers found = member().lookups().offers(all ? OfferFilter.ALL : OfferFilter.ALL.onlyOnline(), limit);
         boolean hasArtifacts = ArtifactRows.show(this, artifacts, null, null, limit, _ -> true);
-        if (!hasArtifacts || !found.rows().isEmpty())
-            show(
-                    found.rows(),
-                    output().wording("no online machine offers any files", "no files are offered by anybody online"));
+        if (!hasArtifacts || !found.rows().isEmpty()) show(found.rows(), "no online machine offers any files");
         ArtifactRows.noteOmitted(this, artifacts, null, null, _ -> true);
         // A running agent keeps the list itself, but one that has just started has none yet.
         if (!member().lookups().ranInAgent() || !Files.exists(home().file(HomeFile.TABLE))) keep(found);
@@ -110,7 +107,7 @@ public final class ListCommand extends Command {
                         ErrorCode.NOTHING_CACHED, "there is no cached list yet", Advice.ofCommand("list")));
         List<FileRow> rows = seen.rows().stream().limit(limit).toList();
         boolean isCut = rows.size() < seen.rows().size();
-        show(rows, output().wording("the cached list is empty", "no files were offered by anybody online"));
+        show(rows, "the cached list is empty");
         if (isCut) output().note(MORE);
         output().note("cached at " + Times.local(seen.seenAt()) + " from " + seen.tracker());
         Map<String, Object> fields = new LinkedHashMap<>();

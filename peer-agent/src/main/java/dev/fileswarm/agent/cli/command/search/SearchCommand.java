@@ -49,7 +49,7 @@ public final class SearchCommand extends Command implements Lacking {
     @Option(
             names = "--extension",
             paramLabel = "EXT",
-            description = "Only files with this extension. On a terminal, '*.EXT' does the same.")
+            description = "Only files with this extension. '*.EXT' does the same.")
     String extension;
 
     @Option(names = "--min-size", paramLabel = "SIZE", description = "Only files of at least this size, such as 10MiB.")
@@ -151,15 +151,11 @@ public final class SearchCommand extends Command implements Lacking {
         return readGlob(new OfferFilter(text, null, ownerName, min, max, online ? true : null, bare));
     }
 
-    /** For a program, a word like {@code *.c} stays a prefix, as in earlier releases. */
+    /** Takes a word like {@code *.c} for an extension. */
     private OfferFilter readGlob(OfferFilter filter) {
         OfferFilter meant = filter.withGlobAsExtension();
         if (meant.equals(filter)) return filter;
-        if (!output().isForPerson()) {
-            output().note("this output reads *." + meant.extension()
-                    + " as the start of a word; for the extension, use --extension " + meant.extension());
-            return filter;
-        }
+
         if (extension != null || !meant.withGlobAsExtension().equals(meant))
             throw CommandFailure.usage("a search takes one extension", "search once for each");
         return meant;

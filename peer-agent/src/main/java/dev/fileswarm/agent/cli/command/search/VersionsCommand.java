@@ -12,7 +12,6 @@ import dev.fileswarm.agent.service.artifact.ArtifactTag;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PathReference;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.history.HeldVersion;
 import dev.fileswarm.agent.tracker.artifact.Archive;
 import dev.fileswarm.protocol.name.Reference;
@@ -141,19 +140,12 @@ public final class VersionsCommand extends Command {
             return new Listing(
                     versions,
                     agent.trees().tags(artifact),
-                    hasGaps ? heldVersions(agent, versions.getFirst().artifact().latest()) : List.of());
+                    hasGaps
+                            ? agent.history()
+                                    .versions(versions.getFirst().artifact().latest())
+                            : List.of());
         } catch (AgentException e) {
             throw ArtifactLookup.withHistoryAdvice(e, agent, artifact);
-        }
-    }
-
-    private static List<HeldVersion> heldVersions(AgentService agent, Reference artifact)
-            throws AgentException, IOException {
-        try {
-            return agent.history().versions(artifact);
-        } catch (AgentException e) {
-            if (e.is(ErrorCode.OTHER_VERSION)) return List.of();
-            throw e;
         }
     }
 

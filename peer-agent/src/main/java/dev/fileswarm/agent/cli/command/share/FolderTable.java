@@ -34,7 +34,7 @@ final class FolderTable {
     static final FolderTable EMPTY = new FolderTable(List.of());
 
     private static final Duration EDITS_LIMIT = Duration.ofSeconds(5);
-    private static final int WORKING_COPIES_REVISION = 6;
+
     private static final String UNKNOWN = "?";
 
     private record Copy(String reference, String path) {}
@@ -58,16 +58,7 @@ final class FolderTable {
                 (owner, name, tag) -> invocation.member().lookups().run(lookups -> lookups.tag(owner, name, tag)),
                 records::edits,
                 EDITS_LIMIT);
-        return new FolderTable(survey.of(served, hasEarlierAgent(invocation) ? List.of() : records.list()));
-    }
-
-    /** An agent of 0.6.0 or earlier has no cache, and does not keep working copies up to date. */
-    static boolean hasEarlierAgent(Invocation invocation) throws IOException {
-        return invocation
-                .agent()
-                .address()
-                .filter(address -> address.revision() < WORKING_COPIES_REVISION)
-                .isPresent();
+        return new FolderTable(survey.of(served, records.list()));
     }
 
     boolean isEmpty() {

@@ -9,9 +9,7 @@ import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.history.link.GuestLinkStore;
-import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.offer.Share;
 import java.io.IOException;
@@ -29,10 +27,10 @@ record GuestLinkRows(Output output, List<GuestLink> links) {
                 new GuestLinkStore(invocation.home().file(HomeFile.STORE), InstantSource.system()).describeLive());
     }
 
-    /** A pipe gets no new rows. Returns the fields for the JSON result. */
+    /** A pipe gets one table, so its links go to stderr. Returns the fields for the JSON result. */
     Map<String, Object> print(AgentClient agent) throws AgentException, IOException, InterruptedException {
         if (links.isEmpty()) return Map.of();
-        boolean areOpen = agent.read(GuestLinkRows::hasGateway, _ -> false);
+        boolean areOpen = agent.read(running -> running.gateway().isRunning(), _ -> false);
         if (output.isForPerson()) {
             Table table = new Table(output, "link", "LINK", areOpen ? "OPENS" : "FOR", "USES", "EXPIRES");
             links.forEach(link -> table.add(
@@ -51,15 +49,6 @@ record GuestLinkRows(Output output, List<GuestLink> links) {
             output.note(Advice.of("no link opens right now, because the gateway is not running; start it: ")
                     .command("gateway --bind 0.0.0.0"));
         return Map.of("links", links.stream().map(RecordFields::of).toList());
-    }
-
-    private static boolean hasGateway(AgentService agent) throws AgentException, IOException {
-        try {
-            return agent.gateway().isRunning();
-        } catch (AgentException e) {
-            if (e.is(ErrorCode.OTHER_VERSION)) return true; // an earlier agent cannot say
-            throw e;
-        }
     }
 
     /** Names the links that a command has ended since these were read. */

@@ -72,7 +72,7 @@ record OffersToReaders(Invocation invocation, List<String> readers) {
                 Style.SUCCESS.of("offered "),
                 Style.STRONG.of(notice.fileName()),
                 Style.PLAIN.of("  " + Sizes.of(version.size())
-                        + (result.isPublic() && output.isForPerson() ? ", which is public already, to " : ", only to ")
+                        + (result.isPublic() ? ", which is public already, to " : ", only to ")
                         + String.join(", ", result.readers())));
         output.line(
                 Style.PLAIN.of(

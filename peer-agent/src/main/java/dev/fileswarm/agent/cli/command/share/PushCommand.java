@@ -222,7 +222,7 @@ public final class PushCommand extends Command implements Resumable {
         PushReport report = input.use(request, () -> pushMakingRoom(request));
         if (setsReaders)
             ReaderOptions.reportAfterPush(
-                    agent().start(limits), report.version(), formerReaders, output(), !output().isForPerson());
+                    agent().start(limits), report.version(), formerReaders, output(), output().isJson());
         if (report.created()
                 && report.version().number() == 1
                 && request.target().owner() == null) {
@@ -230,7 +230,7 @@ public final class PushCommand extends Command implements Resumable {
         }
         if (report.created() && report.version().number() == 1) noteOwnerKey(report.version());
         PushLines.printResult(invocation(), request, report, Duration.ofNanos(System.nanoTime() - startNanos));
-        // Subscribers need no get. A pipe keeps the line, because scripts rely on it.
+        // Subscribers need no get. A pipe always gets the command, which a script may pass on.
         if (!output().isForPerson()
                 || (!goal.live() && !watch.isSet && PushAdvice.HOW_TO_GET.claim(invocation(), report.version())))
             PushLines.printGetHint(output(), request, report);

@@ -65,7 +65,7 @@ final class PushLines {
         }
     }
 
-    /** Prints the version and its tag, and on a terminal who can read it. */
+    /** Prints the version and its tag, and who can read it. */
     static void printResult(Invocation invocation, PushRequest request, PushReport report, Duration took) {
         Output output = invocation.output();
         ArtifactVersion version = report.version();
@@ -73,12 +73,11 @@ final class PushLines {
         Reference.Tag tag = request.target().tag();
 
         output.line((report.created() ? "pushed " : "unchanged ") + version.reference() + "  " + totals(summary) + " ("
-                + Sizes.of(report.bytesRead()) + " read)" + output.wording(", took " + Times.elapsed(took), ""));
+                + Sizes.of(report.bytesRead()) + " read), took " + Times.elapsed(took));
         if (report.moved() && !(report.created() && tag.equals(Reference.Tag.LATEST)))
             output.line("tagged " + version.reference() + " as " + tag);
-        if (output.isForPerson())
-            output.paragraph(
-                    "",
+        if (!output.isJson())
+            output.done(
                     version.scope().isPrivate() ? describeReaders(invocation, version) : "every machine can read it");
     }
 

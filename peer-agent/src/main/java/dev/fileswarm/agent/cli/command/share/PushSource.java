@@ -79,10 +79,6 @@ record PushSource(Invocation invocation, Path path, boolean isPiped) {
                         "nothing was pushed, because standard input is empty",
                         "check the command before the pipe; to push an empty file, add --allow-empty");
             return work.run();
-        } catch (AgentException e) {
-            // A repetition of the command, as follows an outdated agent, would find the pipe empty.
-            if (e.is(ErrorCode.OTHER_VERSION)) throw CommandFailure.ofAgent(e);
-            throw e;
         }
     }
 }

@@ -41,7 +41,8 @@ public final class SharesCommand extends Command {
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         List<ServedItem> items = ServedItem.all(invocation());
         List<Share> changed = agent().read(agent -> agent.trees().changedCopies(), _ -> List.of());
-        FolderTable folders = output().isPipedText() ? FolderTable.EMPTY : FolderTable.survey(invocation());
+        FolderTable folders =
+                output().isForPerson() || output().isJson() ? FolderTable.survey(invocation()) : FolderTable.EMPTY;
         boolean showsFolders = output().isForPerson() && !folders.isEmpty();
         Table table = new Table(output(), "share", "NAME", "KIND", "SIZE", "PATH").optional("SIZE");
         for (ServedItem item : items) {
@@ -84,7 +85,7 @@ public final class SharesCommand extends Command {
     }
 
     private List<Share> impairedAmong(List<Share> changed) throws IOException, AgentException, InterruptedException {
-        if (changed.isEmpty() || FolderTable.hasEarlierAgent(invocation())) return changed;
+        if (changed.isEmpty()) return changed;
         return agent().read(agent -> agent.trees().impairedCopies(), _ -> List.of());
     }
 }

@@ -150,8 +150,7 @@ public final class WithdrawCommand extends Command {
         }
         for (String word : ofUnfinished) withdrawn.addAll(withdrawOrCancel(word, namedBy(word, unfinished)));
         for (Share share : withdrawn) {
-            output().line(output().wording(
-                            "withdrew " + share.name(), "withdrawn " + share.name() + "  " + share.content()));
+            output().line("withdrew " + share.name() + (output().isForPerson() ? "" : "  " + share.content()));
         }
         watched.removeAll(Watches.storedPaths(home().file(HomeFile.STORE)));
         for (String path : watched) {

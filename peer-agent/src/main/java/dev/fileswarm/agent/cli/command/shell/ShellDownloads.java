@@ -78,7 +78,7 @@ final class ShellDownloads implements AutoCloseable {
     }
 
     void lookNow() throws IOException, AgentException {
-        Optional<AgentService> agent = invocation.agent().running();
+        Optional<AgentService> agent = invocation.agent().ofThisRelease();
         List<DownloadStatus> all = agent.isPresent() ? agent.get().downloads().list() : List.of();
         for (DownloadStatus download : all) {
             boolean isRunning = download.state().equals(DownloadStatus.RUNNING);

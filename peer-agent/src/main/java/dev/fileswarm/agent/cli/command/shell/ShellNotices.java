@@ -7,6 +7,7 @@ import dev.fileswarm.agent.cli.command.people.NoticeText;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.service.event.NoticeEntry;
+import dev.fileswarm.agent.service.event.NoticeLines;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -61,7 +62,7 @@ final class ShellNotices {
 
     void show(NoticeEntry entry) {
         if (isOwnDeed(entry.notice())) return;
-        Advice told = NoticeText.lineOf(entry.notice(), output);
+        Advice told = NoticeLines.of(entry.notice());
         // A second line of a message could look like anybody's.
         String line = Printable.of(entry.notice().isTalk() ? told.text() : output.render(told));
         boolean isOld = entry.at().isBefore(Instant.now().minus(OLD));

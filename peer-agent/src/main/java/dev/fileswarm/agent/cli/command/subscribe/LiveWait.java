@@ -190,10 +190,7 @@ final class LiveWait {
             return;
         }
         String artifact = status.artifact().split(":", 2)[0];
-        output.done(output.wording(
-                        artifact + ":v" + status.liveVersion() + " is live",
-                        status.artifact() + " is live at v" + status.liveVersion())
-                + " in " + status.folder() + "/current");
+        output.done(artifact + ":v" + status.liveVersion() + " is live in " + status.folder() + "/current");
         if (status.progress().state() == State.FAILED)
             output.warn(Advice.of("that is the last good version; v" + status.wantedVersion() + " has failed here: ")
                     .and(ReasonLines.excerpt(status.progress().explanation(), output)));

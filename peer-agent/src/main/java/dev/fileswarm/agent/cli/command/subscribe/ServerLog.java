@@ -29,7 +29,7 @@ final class ServerLog implements Attacher.Listener {
 
     void say(Advice line) {
         if (output.isJson()) output.event("log", Map.of("text", line.text()));
-        else output.done(output.wording(ReasonLines.excerpt(line, output), line));
+        else output.done(output.isForPerson() ? ReasonLines.excerpt(line, output) : line);
     }
 
     /** Tells what only the agent knows, if it has changed. */

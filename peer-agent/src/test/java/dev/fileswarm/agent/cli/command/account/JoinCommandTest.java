@@ -232,11 +232,11 @@ class JoinCommandTest {
 
         var second = fileswarm.run("join", tracker.url() + "#." + SECRET);
 
-        assertThat(second.out()).contains("one more address");
+        assertThat(second.out()).contains("added the tracker address");
         assertThat(fileswarm
                         .run("join", url() + "#" + fingerprint + "." + SECRET)
                         .out())
-                .contains("had joined this tracker already");
+                .contains("already joined the tracker at");
         https.close();
         assertThat(fileswarm.run("who").out()).contains("alice (you)");
     }

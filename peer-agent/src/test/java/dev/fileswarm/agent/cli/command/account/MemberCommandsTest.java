@@ -79,7 +79,7 @@ class MemberCommandsTest {
         try {
             await(() -> fileswarm.run("status").out(), "connected");
             await(this::address, "peer.example:7001 (UDP 7002)");
-            assertThat(fileswarm.run("doctor").out()).contains("has reached it at peer.example port 7001");
+            assertThat(fileswarm.run("doctor").out()).contains("reachable at peer.example:7001");
             assertThat(fileswarm.run("update", "--tcp-port", "7003").out()).contains("peer.example:7003 (UDP 7002)");
 
             tracker.peer("alice").host = "127.0.0.1"; // as signing in again leaves it
@@ -461,7 +461,7 @@ class MemberCommandsTest {
         PeerKey first = TestSigner.fresh().key();
         PeerKey now = TestSigner.fresh().key();
         tracker.addPeer("bob", now, true);
-        assertThat(fileswarm.run("fingerprint", "bob").out()).contains("not met yet");
+        assertThat(fileswarm.run("fingerprint", "bob").out()).contains("not pinned yet");
         Files.writeString(fileswarm.home().resolve("known-peers"), FakeTracker.TRACKER_ID + " bob " + first + "\n");
 
         var ran = fileswarm.run("fingerprint", "bob");

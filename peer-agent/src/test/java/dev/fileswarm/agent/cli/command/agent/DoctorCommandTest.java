@@ -45,10 +45,10 @@ class DoctorCommandTest {
         var ran = fileswarm.run("doctor");
 
         assertThat(ran.out())
-                .contains("all is well")
+                .contains("No problems found")
                 .contains("signed in as anna")
                 .contains("ok    platform   " + Platform.current())
-                .doesNotContain("WRONG");
+                .doesNotContain("FAIL");
         assertThat(ran.status()).isZero();
     }
 
@@ -57,7 +57,7 @@ class DoctorCommandTest {
         var ran = fileswarm.run("doctor");
 
         assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.out()).contains("WRONG credential").contains("try: fileswarm register ");
+        assertThat(ran.out()).contains("FAIL  credential").contains("try: fileswarm register ");
     }
 
     @Test
@@ -68,10 +68,10 @@ class DoctorCommandTest {
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.out())
-                .contains("WRONG tracker")
+                .contains("FAIL  tracker")
                 .contains("why: http://127.0.0.1:1: connection refused")
                 .contains("ok    disk")
-                .contains("clock      not compared");
+                .contains("clock      not checked");
     }
 
     @Test
@@ -80,11 +80,10 @@ class DoctorCommandTest {
 
         tracker.clockAhead = Duration.ofMinutes(10);
         assertThat(fileswarm.run("doctor").out())
-                .containsPattern("WRONG clock +this clock is (599|60\\d) s behind the tracker's")
+                .containsPattern("FAIL  clock +this machine's clock is .* behind")
                 .contains("try: set the clock");
         tracker.clockAhead = Duration.ofMinutes(-10);
-        assertThat(fileswarm.run("doctor").out())
-                .containsPattern("WRONG clock +this clock is (599|60\\d) s ahead of the tracker's");
+        assertThat(fileswarm.run("doctor").out()).containsPattern("FAIL  clock +this machine's clock is .* ahead of");
     }
 
     @Test
@@ -96,7 +95,7 @@ class DoctorCommandTest {
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.out())
-                .contains("WRONG credential the tracker does not know anna any more")
+                .contains("FAIL  credential anna is no longer registered")
                 .contains("try: fileswarm register anna");
         fileswarm.run("register", "anna");
         assertThat(fileswarm.run("doctor").status()).isZero();
@@ -110,11 +109,11 @@ class DoctorCommandTest {
             there.run("register", "anna");
 
             assertThat(there.run("doctor").out())
-                    .containsPattern("WRONG disk +.* free here")
+                    .containsPattern("FAIL  disk +.* free here")
                     .contains("try: free some space");
             disk.makeReadOnly();
             assertThat(there.run("doctor").out())
-                    .containsPattern("WRONG disk +nothing can be written here")
+                    .containsPattern("FAIL  disk +cannot write to the current folder")
                     .contains("why: the file system is read-only");
         }
     }
@@ -127,7 +126,7 @@ class DoctorCommandTest {
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
 
         assertThat(fileswarm.run("doctor").out())
-                .contains("WRONG home")
+                .contains("FAIL  home")
                 .contains(key + " can be read by others")
                 .contains("try: chmod 600 " + key);
     }
@@ -141,7 +140,7 @@ class DoctorCommandTest {
             Files.writeString(config, Files.readString(config) + "port-range = \"" + range + "\"\n");
 
             assertThat(fileswarm.run("doctor").out())
-                    .contains("WRONG ports")
+                    .contains("FAIL  ports")
                     .contains("no port from " + taken.getLocalPort())
                     .contains("\"port-range\"");
         }
@@ -154,7 +153,7 @@ class DoctorCommandTest {
 
         var ran = fileswarm.run("doctor");
 
-        assertThat(ran.out()).contains("WRONG home").contains("config.toml").contains("ok    disk");
+        assertThat(ran.out()).contains("FAIL  home").contains("config.toml").contains("ok    disk");
         assertThat(ran.err()).doesNotContain("Exception");
     }
 }

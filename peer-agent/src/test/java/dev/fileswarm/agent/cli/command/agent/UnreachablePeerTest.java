@@ -62,7 +62,7 @@ class UnreachablePeerTest {
         assertThat(copy.run("offer", file().toString()).err()).contains(problem, cure);
         assertThat(copy.run("status").err()).contains(problem, cure);
         assertThat(copy.run("status", "--json").out()).contains("\"duplicateIdentity\":true");
-        assertThat(problems(copy)).contains("WRONG ports      " + problem, cure);
+        assertThat(problems(copy)).contains("FAIL  ports      " + problem, cure);
     }
 
     @Test
@@ -114,11 +114,11 @@ class UnreachablePeerTest {
     @Test
     void a_peer_on_loopback_is_a_problem_once_a_member_is_on_another_machine() throws IOException {
         CommandLineRunner anna = homes.online("anna");
-        assertThat(anna.run("doctor").out()).contains("all is well");
+        assertThat(anna.run("doctor").out()).contains("No problems found");
 
         tracker.addPeer("bob", null, true).host = "192.0.2.9";
 
-        assertThat(problems(anna)).contains("other machines cannot connect to this peer", "listed only at 127.0.0.1");
+        assertThat(problems(anna)).contains("other machines cannot connect to this one", "listed only at 127.0.0.1");
     }
 
     @Test
@@ -131,7 +131,7 @@ class UnreachablePeerTest {
         assertThat(doctor.status()).isZero();
 
         tracker.peer("bob").extraAddresses = List.of("192.0.2.9");
-        assertThat(anna.run("doctor").out()).contains("all is well").doesNotContain("IPv6");
+        assertThat(anna.run("doctor").out()).contains("No problems found").doesNotContain("IPv6");
     }
 
     @Test
@@ -140,7 +140,7 @@ class UnreachablePeerTest {
         AgentHomes.succeed(anna, "offer", file().toString());
         AgentHomes.succeed(anna, "stop");
 
-        await().until(() -> anna.run("doctor").out().contains("WRONG ports      the agent is not running"));
+        await().until(() -> anna.run("doctor").out().contains("FAIL  ports      the agent is not running"));
     }
 
     @ParameterizedTest
@@ -171,7 +171,7 @@ class UnreachablePeerTest {
         CommandLineRunner anna = homes.registered("anna");
         Path damaged = Files.writeString(anna.home().resolve(name), "damaged");
 
-        assertThat(problems(anna)).containsPattern("WRONG home .*" + Pattern.quote(damaged.toString()));
+        assertThat(problems(anna)).containsPattern("FAIL  home .*" + Pattern.quote(damaged.toString()));
     }
 
     private static String problems(CommandLineRunner home) {

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** How a download stands, in one line. */
 class DownloadTableTest {
-    private static final Output PIPE =
-            Output.of(new CommandLineRunner(Path.of("")).surroundings(), new GlobalOptions());
 
     private static DownloadStatus download(String state, String problem) {
         return new DownloadStatus(
@@ -48,9 +46,9 @@ class DownloadTableTest {
                 null,
                 null,
                 null);
-        assertThat(DownloadTable.standing(PIPE, running)).isEqualTo("a.bin at 50 % of 1000 B");
-        assertThat(DownloadTable.standing(PIPE, download(DownloadStatus.FAILED, "nobody is there")))
-                .isEqualTo("a.bin at 50 % of 1000 B; it had failed: nobody is there");
+        assertThat(DownloadTable.standing(running)).isEqualTo("a.bin at 50 % of 1000 B");
+        assertThat(DownloadTable.standing(download(DownloadStatus.FAILED, "nobody is there")))
+                .isEqualTo("a.bin at 50 % of 1000 B; last error: nobody is there");
     }
 
     @Test
@@ -74,16 +72,11 @@ class DownloadTableTest {
     }
 
     @Test
-    void only_a_pipe_gets_a_percentage_for_a_cancelled_download_that_had_ended() {
-        Output terminal =
-                Output.of(new CommandLineRunner(Path.of("")).onTerminal().surroundings(), new GlobalOptions());
+    void a_cancelled_download_that_had_ended_has_no_percentage() {
         DownloadStatus failed = download(DownloadStatus.FAILED, "a conflict");
 
-        assertThat(DownloadTable.cancellation(terminal, failed))
-                .isEqualTo("cancelled the failed download of a.bin: a conflict");
-        assertThat(DownloadTable.cancellation(terminal, download(DownloadStatus.FINISHED, null)))
+        assertThat(DownloadTable.cancellation(failed)).isEqualTo("cancelled the failed download of a.bin: a conflict");
+        assertThat(DownloadTable.cancellation(download(DownloadStatus.FINISHED, null)))
                 .startsWith("removed the finished download");
-        assertThat(DownloadTable.cancellation(PIPE, failed))
-                .isEqualTo("cancelled a.bin at 50 % of 1000 B; it had failed: a conflict");
     }
 }

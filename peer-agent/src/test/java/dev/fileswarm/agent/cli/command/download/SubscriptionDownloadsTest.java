@@ -61,8 +61,7 @@ class SubscriptionDownloadsTest {
             for (String name : new String[] {"model", "anna/model", "anna/model:latest", "anna/model:v1"}) {
                 var piped = ben.run("why", name);
                 assertThat(piped.status()).as(name).isZero();
-                assertThat(piped.out()).isEqualTo("no downloads\n");
-                assertThat(piped.err()).contains("not enough space");
+                assertThat(piped.out()).contains("not enough space");
             }
             assertThat(ben.run("why", "--json").out()).contains("\"type\":\"failed\"", "not enough space");
             assertThat(ben.run("why", "anna/model", "anna/mod").err()).contains("no such download");
@@ -76,10 +75,11 @@ class SubscriptionDownloadsTest {
         for (String command : new String[] {"why", "downloads"}) {
             assertThat(terminal.run(command).out()).contains("anna/model:v1");
             assertThat(ben.run(command, "--json").out()).contains("\"name\":\"v1\"", "\"reference\":\"anna/model:v1\"");
-            var piped = ben.run(command);
-            assertThat(piped.out()).containsPattern("(?m)^v1").doesNotContain("anna/model");
-            assertThat(piped.err()).contains("v1 is anna/model:v1");
         }
+        assertThat(ben.run("why").out()).startsWith("anna/model:v1");
+        var piped = ben.run("downloads");
+        assertThat(piped.out()).containsPattern("(?m)^v1").doesNotContain("anna/model");
+        assertThat(piped.err()).contains("v1 is anna/model:v1");
     }
 
     @Test
@@ -88,7 +88,7 @@ class SubscriptionDownloadsTest {
         succeed(anna, "stop");
         await().until(() -> ben.run("subscriptions").out().contains("waiting"));
 
-        assertThat(ben.run("why").err()).contains("v1 is pending: ").doesNotContain("waiting for v1");
+        assertThat(ben.run("why").out()).contains("v1 is pending\n").doesNotContain("waiting for v1");
     }
 
     @Test

@@ -51,10 +51,9 @@ class WhyCommandTest {
 
         fetch();
 
-        await().until(() -> why().contains("the link to anna, which alone has what is missing"));
-        await().until(() -> ben.run("why")
-                .err()
-                .contains("the network or the sender; check for an upload limit on anna: fileswarm limit"));
+        await().until(() -> why().contains("anna is the only source"));
+        await().until(() ->
+                why().contains("the network or the sender; check for an upload limit on anna: fileswarm limit"));
     }
 
     @Test
@@ -64,7 +63,7 @@ class WhyCommandTest {
 
         fetch();
 
-        await().until(() -> why().contains("your limit: 16 kB/s") && bytes(ben, "down") > 2 * BLOCK_BYTES);
+        await().until(() -> why().contains("your download limit is 16 kB/s") && bytes(ben, "down") > 2 * BLOCK_BYTES);
         long sentBytes = bytes(anna, "up");
         long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
         assertThat(sentBytes).isLessThan((seconds + 4) * BLOCK_BYTES);

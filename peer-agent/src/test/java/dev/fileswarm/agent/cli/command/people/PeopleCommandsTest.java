@@ -81,13 +81,13 @@ class PeopleCommandsTest {
     }
 
     @Test
-    void a_terminal_says_that_the_recipient_is_offline() {
+    void a_message_says_that_the_recipient_is_offline() {
         tracker.addPeer("erik", null, false);
 
         assertThat(annaAgain().onTerminal().run("message", "erik", "hi").out()).contains("offline");
         assertThat(annaAgain().onTerminal().run("message", "bob", "there?").out())
                 .isEqualTo("sent to bob\n");
-        assertThat(anna.run("message", "erik", "hi").out()).isEqualTo("sent to erik\n");
+        assertThat(anna.run("message", "erik", "hi").out()).startsWith("sent to erik, who is offline");
         AgentHomes.awaitInbox(bob, "there?");
     }
 
@@ -162,13 +162,13 @@ class PeopleCommandsTest {
     }
 
     @Test
-    void status_and_doctor_name_both_ports() {
+    void status_names_both_ports_and_doctor_the_address() {
         assertThat(anna.run("status").out())
-                .containsPattern("reachable on TCP port \\d+ and UDP port \\d+, \\d+ links?\n")
+                .containsPattern("listening on TCP port \\d+ and UDP port \\d+, \\d+ connections?\n")
                 .contains("0 files shared, 0 downloads running, ")
                 .endsWith("agent version (development)\n");
         assertThat(anna.run("status", "--json").out()).containsPattern("\"tcpPort\":\\d+,\"udpPort\":\\d+,");
-        assertThat(anna.run("doctor").out()).containsPattern("the agent listens on TCP port \\d+ and UDP port \\d+");
+        assertThat(anna.run("doctor").out()).containsPattern("ports +reachable at \\S+:\\d+");
     }
 
     @ParameterizedTest

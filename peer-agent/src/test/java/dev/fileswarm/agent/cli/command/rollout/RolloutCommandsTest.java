@@ -81,16 +81,16 @@ class RolloutCommandsTest {
 
         Ran ran = ok(anna, "push SOURCE NAME --canary 1 --wait");
 
-        assertThat(ran.out().lines().skip(2))
+        assertThat(ran.out().replaceFirst("(machines) .*", "$1").lines().skip(3))
                 .containsExactly(
                         "canary1: downloading, 50% (canary)",
                         "late: offline",
                         "web: staged",
-                        "anna/NAME v2: canaries first, 0 of 3 live",
+                        "anna/NAME:v2: canaries first, 0 of 3 live",
                         "canary1: live (canary)",
-                        "anna/NAME v2: released, 1 of 3 live",
+                        "anna/NAME:v2: released, 1 of 3 live",
                         "web: live",
-                        "anna/NAME v2 is live on 2 of 3 subscribers");
+                        "anna/NAME:v2 is live on 2 of 3 machines");
         assertThat(ran.err()).contains("offline, and to be updated on their return: late");
         assertThat(signed("latest")).isEqualTo(Map.of("canary", "1", "previous", "1"));
     }
@@ -179,7 +179,7 @@ class RolloutCommandsTest {
         Ran ran = fails("push SOURCE NAME --wait", "rollout-failed");
 
         assertThat(ran.out()).contains("\"peer\":\"web\",\"state\":\"live\"");
-        assertThat(ran.err()).contains("1 of 2 subscribers", "db: disk full", "fileswarm rollback anna/NAME");
+        assertThat(ran.err()).contains("1 of 2 machines", "db: disk full", "fileswarm rollback anna/NAME");
     }
 
     @Test
@@ -253,7 +253,7 @@ class RolloutCommandsTest {
     void a_required_share_counts_those_online_at_the_start_and_allows_no_failure() {
         rollouts.play(Step.of("rolling", "a live", "b live", "c staged", "late offline"));
         assertThat(ok(anna, "push SOURCE NAME --batch 1 --wait --require 66%").out())
-                .contains("is live on 2 of 4 subscribers");
+                .contains("is live on 2 of 4 machines");
         fails("rollout status NAME --wait --require 67% --timeout 0.2s", "rollout-timeout");
 
         rollouts.play(Step.of("released", "a live", "b live", "c failed"));
@@ -387,7 +387,7 @@ class RolloutCommandsTest {
         rollouts.play(Step.of("released", "web live"));
 
         assertThat(waiting.get().status()).as(waiting.get().err()).isZero();
-        assertThat(ok(carla, "rollout status anna/NAME --watch").out()).endsWith("is live on 1 subscriber\n");
+        assertThat(ok(carla, "rollout status anna/NAME --watch").out()).endsWith("is live on 1 machine\n");
     }
 
     @Test
@@ -462,7 +462,7 @@ class RolloutCommandsTest {
         rollouts.play(Step.of("released", "canary1 live", "web live"));
         Ran retried = ok(anna, "rollout retry NAME --wait");
         assertThat(retried.err()).contains("unhealthy servers that --run started are restarted");
-        assertThat(retried.out()).startsWith("retrying anna/NAME v2").endsWith("is live on 2 subscribers\n");
+        assertThat(retried.out()).startsWith("retrying anna/NAME:v2").endsWith("is live on 2 machines\n");
     }
 
     @Test
@@ -514,13 +514,13 @@ class RolloutCommandsTest {
         await().until(() -> ok(anna, "versions NAME --limit 1 --json").out().contains("\"completeCopies\":1"));
         assertThat(fails("push SOURCE NAME --wait-copies 1 --timeout 0", "rollout-timeout")
                         .err())
-                .contains("is on 0 of 1 other peer");
+                .contains("is on 0 of 1 other machine");
         Future<Ran> waiting = inBackground("push SOURCE NAME --wait-copies 1");
 
         ok(ben, "get anna/NAME --into " + folder);
 
         assertThat(waiting.get().status()).isZero();
-        assertThat(waiting.get().out()).endsWith("anna/NAME:v2 is on 1 other peer\n");
+        assertThat(waiting.get().out()).endsWith("anna/NAME:v2 is on 1 other machine\n");
     }
 
     @Test
@@ -559,13 +559,13 @@ class RolloutCommandsTest {
 
         assertThat(ok(anna, "rollout start NAME:beta --tag stable --canary 5% --together --wait")
                         .out())
-                .startsWith("rolling out anna/NAME:stable v2 (was v1)");
+                .startsWith("rolling out anna/NAME:v2 [stable] (was v1)");
         assertThat(signed("stable")).isEqualTo(Map.of("canary", "5%", "together", "true", "previous", "1"));
         assertThat(ok(anna, "rollout start NAME:v2 --tag stable").out()).contains("already v2");
 
         assertThat(ok(anna, "rollback NAME:stable --wait").out())
-                .startsWith("rolling back to anna/NAME:stable v1 (was v2)")
-                .endsWith("anna/NAME:stable v1 is live on 1 subscriber\n");
+                .startsWith("rolling back to anna/NAME:v1 [stable] (was v2)")
+                .endsWith("anna/NAME:v1 [stable] is live on 1 machine\n");
     }
 
     @Test
@@ -649,9 +649,9 @@ class RolloutCommandsTest {
                 .containsSubsequence(
                         "v2: soaking, 1:30 left",
                         "canary1: unhealthy (canary) out of memory",
-                        "rolling back to anna/NAME v1 (was v2)",
+                        "rolling back to anna/NAME:v1, because v2 has failed",
                         "canary1: staged (canary) starting v1",
-                        "v1 is live on 1 subscriber");
+                        "v1 is live on 1 machine");
         assertThat(ran.err())
                 .contains("is unhealthy on 1 of 1 machine; rolled back to v1", "canary1: out of memory")
                 .doesNotContain("no canary has a check");
@@ -785,7 +785,7 @@ class RolloutCommandsTest {
                 .matches(
                         "pushed .*\nevery machine can read it\nanna/NAME:v2 is live on 2 machines after [0-9.]+ s: 4 B sent, 14 B saved\n");
         assertThat(ok(terminal(), "push SOURCE NAME --wait").out()).endsWith("is live on 2 machines\n");
-        assertThat(ok(anna, "push SOURCE NAME:beta --wait").err()).endsWith("4 B sent, 14 B saved\n");
+        assertThat(ok(anna, "push SOURCE NAME:beta --wait").out()).endsWith("4 B sent, 14 B saved\n");
     }
 
     @Test

@@ -77,7 +77,7 @@ class RolloutDisplayTest {
         assertThat(err.toString(UTF_8).lines())
                 .containsExactly("fileswarm: cleo: downloading, 10%, 1.0 MB/s, 1:30 left (the slowest of 2)");
         assertThat(out.toString(UTF_8).lines())
-                .containsExactly("ben: downloading", "cleo: downloading", "anna/model v1: released, 0 of 2 live");
+                .containsExactly("ben: downloading", "cleo: downloading", "anna/model:v1: released, 0 of 2 live");
     }
 
     @Test

@@ -68,7 +68,7 @@ class FileCommandsTest {
         var ran = stranger.run("list");
 
         assertThat(ran.status()).isZero();
-        assertThat(ran.out()).isEqualTo("no files are offered by anybody online\n");
+        assertThat(ran.out()).isEqualTo("no online machine offers any files\n");
     }
 
     @Test

@@ -52,7 +52,7 @@ class SearchPathsTest {
     }
 
     @Test
-    void a_terminal_reads_a_glob_as_an_extension_and_a_pipe_needs_the_option(@TempDir Path files) throws IOException {
+    void a_glob_is_an_extension(@TempDir Path files) throws IOException {
         List<String> names = List.of("cats.csv", "main.c");
         homes.tracker().foundPaths = names.stream()
                 .map(name -> new FoundPaths.Item("ben", "src", 1, name, 2, true))
@@ -62,13 +62,11 @@ class SearchPathsTest {
 
         assertThat(List.of(
                         person.run("search", "*.c").out(),
+                        anna.run("search", "*.c", "--paths").out(),
                         anna.run("search", "--extension", ".C", "--paths").out()))
                 .allSatisfy(out ->
                         assertThat(out).contains("anna", "ben/src/main.c").doesNotContain("cats"));
 
-        var piped = anna.run("search", "*.c");
-        assertThat(piped.out()).contains("cats.csv");
-        assertThat(piped.err()).contains("--extension c");
         assertThat(person.run("search", "*.c", "*.h").status()).isEqualTo(2);
         assertThat(anna.run("search", "--extension", "c,h").status()).isEqualTo(2);
     }

@@ -246,7 +246,7 @@ class FolderViewsTest {
 
         await().untilAsserted(
                         () -> assertThat(terminal(ben).run("status").err()).containsPattern("1 unread message.*inbox"));
-        assertThat(ben.run("status").toString()).doesNotContain("unread");
+        assertThat(ben.run("status").err()).contains("1 unread message");
         succeed(ben, "inbox");
         assertThat(terminal(ben).run("status").err()).doesNotContain("unread");
     }

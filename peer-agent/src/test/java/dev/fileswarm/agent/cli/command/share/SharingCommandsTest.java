@@ -131,7 +131,7 @@ class SharingCommandsTest {
             var ran = cleo.run("withdraw", "later.txt");
 
             assertThat(ran.status()).isZero();
-            assertThat(ran.out()).startsWith("withdrawn later.txt");
+            assertThat(ran.out()).startsWith("withdrew later.txt");
             assertThat(ran.err()).contains("will be told later");
         } finally {
             own.tracker().away(false);
