@@ -11,7 +11,7 @@ enum RouteExposure {
 
     /** Its path names an artifact, and it is refused in the same way whether that exists or not. */
     CHANGES_ONE(
-            "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader confirmReaders retryRollout promoteRollout reportArchive signVersionAgain disableWriter enableWriter putListing"),
+            "removeArtifact publishVersion removeVersion moveTag removeTag setWriters setReaders addReader removeReader confirmReaders retryRollout promoteRollout reportArchive disableWriter enableWriter putListing"),
 
     /** Names the artifact to readers only. */
     LISTS("listArtifacts listRollouts listSubscriptions listAssignments searchPaths"),
@@ -35,7 +35,7 @@ enum RouteExposure {
             joinFetchers joinNeighbors listHolders introduce listMessages sendMessage acknowledgeMessages withdrawOffer listOffers getOverview
             listPeers registerPeer deregisterPeer getPeer updateAddresses setExtraAddresses heartbeat signIn signOut getTracker
             listInvitations createInvitation revokeInvitation replaceStandingInvitation addToGroup removeFromGroup reportStatus getQuotas
-            proveWriterKey getNameReuse reportConnectivity
+            proveWriterKey reportConnectivity
             """);
 
     private final String operations;

@@ -189,34 +189,6 @@ class ArtifactController {
         return queries.version(ArtifactIds.of(owner, name), number, except, caller);
     }
 
-    record SignatureRequest(
-            @NotNull @Pattern(regexp = PublishRequest.SIGNATURE, message = PublishRequest.SIGNATURE_RULE)
-            String signature) {}
-
-    @Operation(
-            operationId = "signVersionAgain",
-            summary = "Sign a version with the owner's new key",
-            description = "For the owner, and not for a writer's version.")
-    @Fails({
-        ErrorCode.NOT_ALLOWED,
-        ErrorCode.NO_KEY,
-        ErrorCode.BAD_SIGNATURE,
-        ErrorCode.UNKNOWN_PEER,
-        ErrorCode.ARTIFACT_NOT_FOUND,
-        ErrorCode.VERSION_NOT_FOUND
-    })
-    @PutMapping("/{owner}/{name}/versions/{number}/signature")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void signAgain(
-            @PathVariable PeerName owner,
-            @PathVariable String name,
-            @PathVariable @Min(1) long number,
-            @Valid @RequestBody SignatureRequest request,
-            Caller caller) {
-        ArtifactId id = ArtifactIds.of(owner, name);
-        publisher.signAgain(access.requireOwner(caller, id), id, number, request.signature());
-    }
-
     @Operation(
             operationId = "removeVersion",
             summary = "Remove a version",

@@ -133,14 +133,12 @@ record ArtifactDocument(
         return withVersions(NOBODY, lastNumber, lastNumber, null).withTags(List.of(), lastCounter);
     }
 
-    /** Derives the words anew, because they are reindexed without a new revision. */
     ArtifactDocument withNextRevision() {
         return new ArtifactDocument(
                 id,
                 owner,
                 name,
-                member,
-                FileName.words(name),
+                member, words,
                 lastNumber,
                 lastCounter,
                 removedThrough,

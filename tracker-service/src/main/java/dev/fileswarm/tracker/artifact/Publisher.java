@@ -77,19 +77,6 @@ class Publisher implements QuotaUsage {
         return new Result(stored, created);
     }
 
-    /** Replaces a former key's signature. Agents before 0.5.0 verify a version only with the owner's present key. */
-    void signAgain(PeerInfo owner, ArtifactId id, long number, String signature) {
-        rules.countRequest(owner);
-        ArtifactDocument artifact = artifacts.get(id);
-        if (!artifact.belongsTo(owner)) throw NotFound.artifact(id);
-        VersionDocument signed = versions.find(id, number)
-                .filter(artifact::contains)
-                .orElseThrow(() -> NotFound.version(id, number))
-                .withSignature(signature);
-        rules.requireSigned(Author.ofOwner(owner), id, signed);
-        versions.updateSignature(signed);
-    }
-
     /** A concurrent move of another tag can take the counter. The version then exists, and its publisher must move the tag again. */
     private static boolean hasLostItsTag(ArtifactDocument artifact, VersionDocument version) {
         return artifact.tag(version.tag().name())

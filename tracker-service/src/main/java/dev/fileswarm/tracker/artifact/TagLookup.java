@@ -84,14 +84,6 @@ public class TagLookup {
                 .toList();
     }
 
-    /** The earlier move of the tag that was published with a version; empty if the version came with another tag. */
-    public Optional<TagMove> publishedMove(CurrentTag tag, long number) {
-        return versions.find(tag.id().artifact(), number)
-                .filter(tag.artifact()::contains)
-                .map(VersionDocument::tag)
-                .filter(move -> move.name().equals(tag.id().name()) && move.counter() < tag.counter());
-    }
-
     /** The problem to answer for a missing tag. It says whether the artifact is missing too. */
     public ProblemException notFound(TagId id) {
         ArtifactDocument artifact = artifacts.get(id.artifact());

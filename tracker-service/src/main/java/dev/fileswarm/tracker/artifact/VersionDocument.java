@@ -11,7 +11,7 @@ import org.springframework.data.annotation.Id;
 import org.springframework.data.mongodb.core.mapping.Document;
 
 /**
- * One signed version. Only its signature can change, after a change of keys.
+ * One signed version.
  * A tombstone has neither body nor tag, and its time is that of the removal.
  *
  * @param id see {@link ArtifactIds#versionKey}; its uniqueness decides between concurrent publishers
@@ -42,10 +42,6 @@ record VersionDocument(
         ContentId index = ContentId.indexOfTree(tree).orElseThrow();
         ContentId bodyId = ContentId.parse(body);
         return bodyId.sizeBytes() == 0 ? List.of(index) : List.of(index, bodyId);
-    }
-
-    VersionDocument withSignature(String other) {
-        return new VersionDocument(id, member, number, tree, body, size, files, time, message, attributes, other, tag);
     }
 
     byte[] payload(Payloads payloads, ArtifactId artifact) {

@@ -87,13 +87,6 @@ class VersionStore implements StoreIndexes {
         return BulkInsert.missingEntities(mongo, VERSIONS, List.of(version)).isEmpty();
     }
 
-    void updateSignature(VersionDocument version) {
-        mongo.updateFirst(
-                Query.query(where("_id").is(version.id())),
-                new Update().set("signature", version.signature()),
-                VersionDocument.class);
-    }
-
     long countOf(String member) {
         return mongo.count(ofMember(member), VersionDocument.class);
     }
@@ -107,32 +100,19 @@ class VersionStore implements StoreIndexes {
 
     /** Turns a version into a tombstone, which counts against no quota and keeps a delayed publish from taking its number. */
     void tombstone(ArtifactId id, long number, Instant now) {
-        mongo.updateFirst(
-                Query.query(where("_id").is(ArtifactIds.versionKey(id, number))), removal(now), VersionDocument.class);
-    }
-
-    /** Keeps the fields without which earlier trackers cannot read or compare a version. */
-    private static Update removal(Instant now) {
-        return new Update()
-                .set("member", ArtifactDocument.NOBODY)
+        Update removal = new Update()
+.set("member", ArtifactDocument.NOBODY)
                 .set("time", now)
                 .set("signature", "")
                 .unset("message")
                 .unset("attributes")
                 .unset("body")
                 .unset("tag");
+        mongo.updateFirst(Query.query(where("_id").is(ArtifactIds.versionKey(id, number))), removal, VersionDocument.class);
     }
 
-    /** A tombstone of an earlier release still has its signature and the time of its push, so its lifetime starts now. */
     void expireTombstones(Instant now) {
-        mongo.updateMulti(
-                ofMember(ArtifactDocument.NOBODY).addCriteria(where("signature").ne("")),
-                removal(now),
-                VersionDocument.class);
-        mongo.remove(
-                ofMember(ArtifactDocument.NOBODY)
-                        .addCriteria(where("signature").is("").and("time").lt(now.minus(TOMBSTONE_LIFETIME))),
-                VersionDocument.class);
+        mongo.remove(ofMember(ArtifactDocument.NOBODY).addCriteria(where("time").lt(now.minus(TOMBSTONE_LIFETIME))), VersionDocument.class);
     }
 
     /** The tombstones among {@code count} consecutive numbers. */

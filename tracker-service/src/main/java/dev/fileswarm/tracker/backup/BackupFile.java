@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.backup;
 
+import dev.fileswarm.tracker.store.StoreFormat;
 import dev.fileswarm.protocol.TrackerFile;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -60,6 +61,11 @@ public final class BackupFile implements AutoCloseable {
 
     public String cluster() {
         return StoreIdentity.of(identity).cluster().orElseThrow(this::damaged);
+    }
+
+    /** Fails for a backup of a store that a later release has migrated. */
+    public void requireKnownFormat() {
+        StoreFormat.requireKnown(StoreFormat.of(identity), path.toString());
     }
 
     /** The time of the backup, in ISO 8601. */

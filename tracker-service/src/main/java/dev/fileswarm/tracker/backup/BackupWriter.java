@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.backup;
 
+import dev.fileswarm.tracker.store.StoreFormat;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.platform.FileAccess;
 import dev.fileswarm.tracker.shared.DurableFiles;
@@ -61,8 +62,10 @@ public final class BackupWriter implements AutoCloseable {
     public void addDocument(String collection, RawBsonDocument document) {
         // Each tracker admits its operator token when it starts, so a restore could only revive a replaced one.
         if (collection.equals("tokens") && !document.isString("peer")) return;
-        if (StoreIdentity.isIdentity(collection, document))
+        if (StoreIdentity.isIdentity(collection, document)) {
+            StoreFormat.requireKnown(StoreFormat.of(document), "the store");
             cluster = StoreIdentity.of(document).cluster();
+        }
         add(new Entry(Entry.DOCUMENT, collection, document.getByteBuffer().asNIO()));
     }
 

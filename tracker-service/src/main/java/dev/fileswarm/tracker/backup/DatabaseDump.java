@@ -21,8 +21,11 @@ import org.slf4j.LoggerFactory;
 public final class DatabaseDump {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseDump.class);
 
-    /** A tracker brings these up to date with the tags, so they may be older than the artifacts, but not newer. */
-    private static final List<String> BEFORE_ARTIFACTS = List.of("tagMoves", "rollouts");
+    /**
+     * These may be older than the artifacts, but not newer. The format's number must not claim a migration that the copied documents
+     * lack, and a tracker brings the others up to date with the tags.
+     */
+    private static final List<String> BEFORE_ARTIFACTS = List.of(StoreIdentity.COLLECTION, "tagMoves", "rollouts");
 
     /** Lists and keys are read after the records that they protect or have signed. */
     private static final List<String> AFTER_ARTIFACTS = List.of("readers", "writers", "bans", "peers", "successions");

@@ -1,5 +1,8 @@
 package dev.fileswarm.tracker.backup;
 
+import org.bson.BsonValue;
+import java.nio.charset.StandardCharsets;
+import dev.fileswarm.tracker.store.StoreFormat;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import java.util.Optional;
@@ -12,7 +15,7 @@ import org.bson.BsonString;
  *
  * @param cluster the cluster's id; empty for a new store, and during a restore
  */
-public record StoreIdentity(Optional<String> cluster, boolean isHalfRestored) {
+public record StoreIdentity(Optional<String> cluster, boolean isHalfRestored, int format) {
     static final String COLLECTION = "cluster";
     static final BsonString ID = new BsonString("identity");
     static final String RESTORING = "restoring";
@@ -33,7 +36,13 @@ public record StoreIdentity(Optional<String> cluster, boolean isHalfRestored) {
     public static StoreIdentity of(BsonDocument identity) {
         return new StoreIdentity(
                 Optional.ofNullable(identity.get(CLUSTER_ID))
-                        .map(id -> id.asString().getValue()),
-                identity.containsKey(RESTORING));
+                        .map(StoreIdentity::text),
+                identity.containsKey(RESTORING),
+ StoreFormat.of(identity));
+    }
+
+    /** Backups and start-up checks also read stores that have not been migrated, in which the id is a string. */
+    private static String text(BsonValue id) {
+        return id.isString() ? id.asString().getValue() : new String(id.asBinary().getData(), StandardCharsets.UTF_8);
     }
 }

@@ -37,7 +37,7 @@ final class Examples {
             "setWriters",
             "disableWriter",
             "enableWriter",
-            "signVersionAgain",
+            
             "getRollout",
             "listRolloutSubscribers",
             "listTagMoves",
@@ -226,8 +226,6 @@ final class Examples {
                         "form",
                         "Template (replace the signature)",
                         Map.of("key", KEY, "signature", SIGNATURE_OF_NOBODY)));
-            case "signVersionAgain" ->
-                List.of(new Body("form", "Template (replace the signature)", Map.of("signature", SIGNATURE_OF_NOBODY)));
             case "reviewSuccession" ->
                 List.of(new Body("form", "Template (replace the secret)", Map.of("joinSecret", "SECRET")));
             case "replaceKey" ->

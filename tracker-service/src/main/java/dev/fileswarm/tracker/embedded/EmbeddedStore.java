@@ -97,7 +97,8 @@ public final class EmbeddedStore implements AutoCloseable {
         }
         // A journal that is mostly about the present is big because there is much, and is left as it is.
         boolean mostlyPast = replayed.get() > 2 * live.get();
-        long first = mostlyPast ? compactFromBytes : Math.max(compactFromBytes, 2 * journal.bytes());
+        // No journal is rewritten before a write, so a tracker that refuses the store leaves its file alone.
+        long first = Math.max(compactFromBytes, mostlyPast ? journal.bytes() + 1 : 2 * journal.bytes());
         compactorThread = Thread.ofPlatform()
                 .name("store-compactor")
                 .daemon()

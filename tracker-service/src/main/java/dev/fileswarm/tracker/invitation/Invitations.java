@@ -128,9 +128,12 @@ public class Invitations implements StoreIndexes {
                 new ProblemException(ErrorCode.INVITATION_NOT_FOUND, "No invitation has the id '" + id + "'."));
     }
 
-    public Optional<Invitation> withSecret(String secret) {
-        String hash = hash(secret);
-        return find(hash.substring(0, ID_LENGTH)).filter(found -> found.hash().equals(hash));
+    public static String idOf(String secret) {
+ return hash(secret).substring(0, ID_LENGTH);
+ }
+
+ public Optional<Invitation> withSecret(String secret) {
+        return find(idOf(secret)).filter(found -> found.hash().equals(hash(secret)));
     }
 
     /** Lists invitations by id. */
@@ -170,9 +173,8 @@ public class Invitations implements StoreIndexes {
     }
 
     private Invitation insert(String secret, boolean standing, Terms terms, Instant createdAt, @Nullable String file) {
-        String hash = hash(secret);
         return BulkInsert.one(
-                mongo, new Invitation(hash.substring(0, ID_LENGTH), hash, standing, terms, 0, createdAt, null, file));
+                mongo, new Invitation(idOf(secret), hash(secret), standing, terms, 0, createdAt, null, file));
     }
 
     private static Criteria unrevoked(String id) {

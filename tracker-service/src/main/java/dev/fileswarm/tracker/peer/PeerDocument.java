@@ -27,7 +27,6 @@ import org.springframework.data.mongodb.core.mapping.MongoId;
  * @param leavingSince set while a deregistration is under way
  * @param extraAddresses further IP addresses at which the tracker found its key; null for none
  * @param agentVersion as reported at the last sign-in; null if none was reported
- * @param enrollment null for a member that joined before version 0.3.0
  * @param groups null for none
  * @param status null before the first report
  * @param keyChanges oldest first; null for none
@@ -90,7 +89,7 @@ public record PeerDocument(
     }
 
     public boolean isEphemeral() {
-        return enrollment != null && enrollment.ephemeral();
+        return  enrollment.ephemeral();
     }
 
     public boolean hasGrace() {
@@ -99,7 +98,7 @@ public record PeerDocument(
 
     private String site() {
         if (status != null && status.site() != null) return status.site();
-        return enrollment == null ? null : enrollment.site();
+        return  enrollment.site();
     }
 
     public PeerName peerName() {

@@ -10,7 +10,6 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param id SHA-256 of the token, in base64url: the store never sees a token
  * @param peer the lower-case name it speaks for; null for an operator's
  * @param keyless the name has no key, so use alone keeps the token (nobody could sign in again)
- * @param expiresAt null for an operator's that a tracker from before 2026-12-20 made
  * @param endedAt since when it speaks for nobody any more; kept until it would have expired, so that whoever ended it and
  *     did not hear the answer may repeat that
  */

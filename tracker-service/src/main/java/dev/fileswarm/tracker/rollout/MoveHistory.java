@@ -87,27 +87,10 @@ class MoveHistory {
             Rollout rollout = reconciler.reconcile(id).orElse(null);
             if (rollout == null) return Optional.empty();
             HistoryDocument next =
-                    (stored == null ? new HistoryDocument(id.key(), 0, inferred(rollout)) : stored).with(rollout);
+                    (stored == null ? new HistoryDocument(id.key(), 0, List.of()) : stored).with(rollout);
             if (next.equals(stored) || compareAndSet(stored, next.withNextRevision()))
                 return Optional.of(new Updated(rollout.tag(), next.moves(), rollout.soakRemainingSeconds()));
         }
-    }
-
-    /** Earlier releases kept no history, but the version that most subscribers still run must have been good. */
-    private List<RecordedMove> inferred(Rollout rollout) {
-        if (rollout.tag().strategy().previous() == null) return List.of();
-        Map<Long, Long> machinesByVersion = rollout.reports().stream()
-                .flatMap(report -> Stream.ofNullable(report.liveVersion()))
-                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-        return machinesByVersion.entrySet().stream()
-                .max(Map.Entry.<Long, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                .filter(most -> most.getKey() != rollout.tag().move().number())
-                .flatMap(most -> tags.publishedMove(rollout.tag(), most.getKey())
-                        .map(move -> {
-                            int live = most.getValue().intValue();
-                            return List.of(RecordedMove.of(move, Phase.RELEASED, live));
-                        }))
-                .orElse(List.of());
     }
 
     private boolean compareAndSet(@Nullable HistoryDocument read, HistoryDocument next) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param subscribers the most subscribers that the rollout had
  * @param live the most subscribers that ran the version
  * @param failed the subscribers on which the version failed, less those on which it became live later
- * @param unjudged how many of {@code live} do not vouch for the version; null if a tracker before 0.4.0 wrote the record
+ * @param unjudged how many of {@code live} do not vouch for the version
  * @param hooklessFailures the names of those among {@code failed} that had no hook, so that becoming live without one repairs them
  * @param census follows the reports until the tag moves to another version
  */
@@ -30,7 +30,7 @@ record RecordedMove(
         int subscribers,
         int live,
         int failed,
-        @Nullable Integer unjudged,
+        int unjudged,
         List<String> hooklessFailures,
         Census census) {
 
@@ -67,11 +67,6 @@ record RecordedMove(
             int count = Math.clamp(unhealthy, failing, failing + restarting);
             return count == 0 ? ALL_WELL : new Census(Math.max(count, failing + others), count);
         }
-    }
-
-    RecordedMove {
-        if (hooklessFailures == null) hooklessFailures = List.of();
-        if (census == null) census = Census.ALL_WELL;
     }
 
     /** A move without failures, for which all of its subscribers vouch. */
@@ -137,6 +132,6 @@ record RecordedMove(
     }
 
     private int vouching() {
-        return unjudged == null ? live : live - unjudged;
+        return live - unjudged;
     }
 }

@@ -23,7 +23,6 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param required the subscribers that were online at the start or the last retry, in lower case
  * @param returning the subscribers that may only have been offline then because the tracker was; null for none. Each becomes
  *     required when it reconnects, and is dropped when its grace period ends
- * @param losses null if a tracker before 0.4.0 wrote the record
  * @param idle true while the rollout is gated and no subscriber is online; otherwise null
  * @param stuck how many subscribers are offline and keep a place as a canary or in the batch; null for none
  * @param haltedBy the subscribers that were unhealthy when it halted, and may have recovered since
@@ -41,15 +40,11 @@ record RolloutDocument(
         int attempt,
         List<String> canaries,
         @Nullable Batch batch,
-        @Nullable Losses losses,
+        Losses losses,
         @Nullable Boolean idle,
         @Nullable Integer stuck,
         @Nullable Soak soak,
         List<String> haltedBy) {
-
-    RolloutDocument {
-        if (haltedBy == null) haltedBy = List.of();
-    }
 
     static RolloutDocument start(
             CurrentTag tag, @Nullable RolloutDocument superseded, List<Subscriber> subscribers, Instant now) {
@@ -135,7 +130,7 @@ record RolloutDocument(
 
     RolloutState state() {
         return new RolloutState(
-                phase, haltedIn, attempt, canaries, batch, Objects.requireNonNullElse(losses, Losses.NONE), soak);
+                phase, haltedIn, attempt, canaries, batch, losses, soak);
     }
 
     /** The next revision, or this one if nothing has changed. */

@@ -35,12 +35,6 @@ record SubscriptionsDocument(
         List<String> archives,
         List<String> archivedOwners,
         List<String> attachable) {
-    SubscriptionsDocument {
-        if (archives == null) archives = List.of();
-        if (archivedOwners == null) archivedOwners = List.of();
-        if (attachable == null) attachable = List.of();
-    }
-
     static SubscriptionsDocument of(Membership member, Collection<Subscription> subscriptions) {
         List<Subscription> sorted = subscriptions.stream()
                 .distinct()

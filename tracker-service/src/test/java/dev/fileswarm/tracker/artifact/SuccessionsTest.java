@@ -313,20 +313,6 @@ class SuccessionsTest {
     }
 
     @Test
-    void the_new_key_signs_a_version_again() {
-        replace();
-        Object signature = first.by(next).withAttributes(Map.of()).request().get("signature");
-        String path = model + "/versions/1/signature";
-
-        ben.api().send("PUT", path, body("signature", signature)).isProblem(403, "not-allowed");
-        next.api()
-                .send("PUT", path, body("signature", first.request().get("signature")))
-                .isProblem(403, "bad-signature");
-        next.api().send("PUT", path, body("signature", signature)).is(204);
-        assertThat(ben.api().get(model + "/versions/1").text("signature")).isEqualTo(signature);
-    }
-
-    @Test
     void a_disabled_writer_stays_disabled_in_later_lists_until_the_operator_enables_it() {
         setWriter(ann, "model", 1, ben);
         makePrivate();

@@ -83,8 +83,6 @@ class TagsTest {
                 .containsEntry("signature", "");
         first.publish().isProblem(409, "version-conflict");
 
-        // In the tombstone of an earlier release, the time is that of the push.
-        mongo.updateFirst(tombstone, Update.update("time", Instant.EPOCH).set("signature", "x"), VersionDocument.class);
         tracker().bean(ArtifactRemoval.class).sweep();
         assertThat(read("/sequence?removedFrom=1").at("/removed/versions")).hasSize(1);
 

@@ -41,7 +41,6 @@ final class BodyMaker {
             if (operation.id().equals("setReaders")) return Map.of("readers", List.of("@gpu", caller.name()));
             if (operation.id().equals("replaceKey")) return world.succession();
             if (operation.id().equals("reviewSuccession")) return Map.of("joinSecret", world.reviewSecret());
-            if (operation.id().equals("signVersionAgain")) return firstSignature(caller);
             if (operation.id().equals("putListing")) return listing(caller);
             if (operation.id().equals("moveTag")) return signedMove(caller);
             if (operation.id().equals("setWriters"))
@@ -54,13 +53,6 @@ final class BodyMaker {
         return purpose.equals("register")
                 ? caller.registration(caller.challenge("register"), 42_000, 0)
                 : caller.signIn("sign-in", caller.challenge("sign-in"), 42_000, 0);
-    }
-
-    private static Map<String, Object> firstSignature(TestPeer caller) {
-        JsonNode version = caller.api()
-                .get(TestVersion.path(caller.name(), World.ARTIFACT) + "/versions/1")
-                .json();
-        return Map.of("signature", version.path("signature").asString(""));
     }
 
     /** A move needs a version whose tree is known, so this tries to publish one first. */

@@ -75,9 +75,7 @@ class RenewalsOnGivenStoreTest {
                 peer.sequence(),
                 peer.credentialUntil(),
                 peer.leavingSince(),
-                peer.extraAddresses(),
-                null,
-                null,
+                peer.extraAddresses(), null, peer.enrollment(),
                 null,
                 null,
                 null);

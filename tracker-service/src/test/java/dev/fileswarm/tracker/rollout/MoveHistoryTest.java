@@ -135,21 +135,6 @@ class MoveHistoryTest extends RolloutFixture {
     }
 
     @Test
-    void in_a_store_without_histories_the_version_that_the_subscribers_run_is_good() {
-        TestPeer web = subscriber("web");
-        TestVersion.of(ann, "model", 1).publish().is(201);
-        start(2, Map.of("previous", "1"));
-        start(3, Map.of("previous", "2")).report(web, "failed", "liveVersion", 1);
-
-        tracker()
-                .bean(MongoOperations.class)
-                .getCollection(HistoryDocument.COLLECTION)
-                .deleteOne(Filters.eq("_id", key()));
-
-        assertThat(outcomes()).containsExactly("3 failed", "1 good");
-    }
-
-    @Test
     void a_removed_version_is_marked_and_the_history_goes_with_its_tag() {
         start(1, Map.of());
         start(2, Map.of());

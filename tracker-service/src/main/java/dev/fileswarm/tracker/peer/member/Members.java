@@ -31,7 +31,7 @@ import org.springframework.stereotype.Service;
 public class Members {
     private final PeerStore peers;
     private final Bans bans;
-    private final StandingInvitation standing;
+    
     private final Presence presence;
     private final Limits limits;
     private final AuditLog audit;
@@ -40,14 +40,14 @@ public class Members {
     Members(
             PeerStore peers,
             Bans bans,
-            StandingInvitation standing,
+            
             Presence presence,
             Limits limits,
             AuditLog audit,
             Clock clock) {
         this.peers = peers;
         this.bans = bans;
-        this.standing = standing;
+        
         this.presence = presence;
         this.limits = limits;
         this.audit = audit;
@@ -93,9 +93,8 @@ public class Members {
     }
 
     private Member describe(PeerDocument peer, Set<String> banned) {
-        Enrollment enrollment = Objects.requireNonNullElse(
-                peer.enrollment(), new Enrollment(standing.originalId(), false, null, null, null));
-        MachineStatus status = Objects.requireNonNullElse(peer.status(), MachineStatus.UNKNOWN);
+        Enrollment enrollment = peer.enrollment();
+MachineStatus status = Objects.requireNonNullElse(peer.status(), MachineStatus.UNKNOWN);
         PeerInfo info = peer.info(clock.instant());
         return new Member(
                 info,

@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.peer.signing;
 
+import java.nio.charset.StandardCharsets;
+import dev.fileswarm.tracker.store.StoreFormat;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.protocol.signing.JoinSecret;
@@ -34,7 +36,7 @@ public class Cluster {
     }
 
     public String trackerId() {
-        return document.trackerId();
+        return new String(document.trackerId(), StandardCharsets.UTF_8);
     }
 
     /** What peers check credentials with, in base64url. */
@@ -83,7 +85,8 @@ public class Cluster {
                     mongo,
                     new ClusterDocument(
                             ClusterDocument.ID,
-                            Text.of(Text.random(ID_BYTES)),
+                            Text.of(Text.random(ID_BYTES)).getBytes(StandardCharsets.UTF_8),
+ StoreFormat.CURRENT,
                             keys.getPrivate().getEncoded(),
                             PeerKey.of(keys.getPublic()).toBytes(),
                             Text.random(SECRET_BYTES),

@@ -20,25 +20,17 @@ public class StandingInvitation {
     private final Invitations invitations;
     private final AuditLog audit;
     private final Clock clock;
-    private final String originalId;
+    
 
     StandingInvitation(Cluster cluster, Invitations invitations, AuditLog audit, Clock clock) {
         this.cluster = cluster;
         this.invitations = invitations;
         this.audit = audit;
         this.clock = clock;
-        this.originalId = invitations.standing().stream()
-                .findFirst()
-                .orElseGet(() -> invitations.createStanding(cluster.joinSecret(), cluster.createdAt()))
-                .id();
-    }
+        if (invitations.standing().isEmpty()) invitations.createStanding(cluster.joinSecret(), cluster.createdAt());
+ }
 
-    /** The id of the cluster's first invitation, by which all members of earlier releases joined. */
-    public String originalId() {
-        return originalId;
-    }
-
-    /** The newest standing invitation, which may be revoked. */
+/** The newest standing invitation, which may be revoked. */
     public Invitation current() {
         return invitations.standing().getLast();
     }

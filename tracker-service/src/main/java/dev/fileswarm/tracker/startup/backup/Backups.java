@@ -94,8 +94,9 @@ public final class Backups {
     /** Restores a backup, and returns a line that says so. The file is verified before anything is created. */
     public String restore(Path file) {
         try (BackupFile backup = BackupFile.open(file)) {
-            refuseRootInAnothersFolder();
-            DataFolder.open(data.path());
+            backup.requireKnownFormat();
+ refuseRootInAnothersFolder();
+ DataFolder.open(data.path());
             try (EmbeddedStore own = uri == null ? EmbeddedStore.openInProcess(data.store()) : null;
                     StoreAccess store =
                             uri == null ? StoreAccess.to(Objects.requireNonNull(own)) : StoreAccess.to(uri)) {

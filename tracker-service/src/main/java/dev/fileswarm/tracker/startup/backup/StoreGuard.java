@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.startup.backup;
 
+import dev.fileswarm.tracker.store.StoreFormat;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.backup.BackupFile;
 import dev.fileswarm.tracker.backup.BackupFolder;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a tracker from starting a new cluster where one has been lost, and carries out the operator's {@code --recover}. */
+/** Keeps a tracker from starting a new cluster where one has been lost, or on a store of a later release. It also carries out the operator's {@code --recover}. */
 public final class StoreGuard {
     private static final Logger LOG = LoggerFactory.getLogger(StoreGuard.class);
 
@@ -40,8 +41,10 @@ public final class StoreGuard {
     /** Throws a {@link StartFailure} unless the tracker may start on the store. */
     public void check() {
         try {
-            Optional<String> choice = plan.isPresent() ? unusedChoice(plan.get()) : Optional.empty();
             StoreIdentity identity = StoreIdentity.read(store.database());
+ StoreFormat.requireKnown(identity.format(), store.label());
+ Optional<String> choice = plan.isPresent() ? unusedChoice(plan.get()) : Optional.empty();
+            
             if (identity.cluster().isPresent()) {
                 if (choice.isPresent()) LOG.warn("--recover has no effect, because {} is not empty.", store.label());
             } else if (choice.isPresent() && !choice.get().equals(BackupPlan.AFRESH)) {
@@ -100,7 +103,8 @@ public final class StoreGuard {
                         "--recover %s matches no backup in %s; check that folder, and use latest, afresh or a file's name"
                                 .formatted(choice, folder.path())));
         try (BackupFile backup = BackupFile.open(file)) {
-            String result = backups.restore(backup, store);
+            backup.requireKnownFormat();
+ String result = backups.restore(backup, store);
             LOG.warn("The tracker has {}.", result);
         }
     }

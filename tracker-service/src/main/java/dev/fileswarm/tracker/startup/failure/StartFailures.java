@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.startup.failure;
 
+import dev.fileswarm.tracker.store.StoreFormat;
 import com.mongodb.MongoException;
 import dev.fileswarm.tracker.backup.BackupException;
 import dev.fileswarm.tracker.embedded.EmbeddedStoreException;
@@ -33,7 +34,10 @@ public final class StartFailures {
                 case BackupException refused -> {
                     return StartFailure.failed(firstLine(refused));
                 }
-                case MongoException store -> {
+                case StoreFormat.TooNew refused -> {
+ return StartFailure.failed(firstLine(refused));
+ }
+ case MongoException store -> {
                     return StartFailure.failed("cannot set up the database: " + firstLine(store));
                 }
                 default -> {}

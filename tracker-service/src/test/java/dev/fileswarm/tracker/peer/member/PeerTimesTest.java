@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer.member;
 
+import dev.fileswarm.tracker.peer.Enrollment;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -332,19 +333,7 @@ class PeerTimesTest {
                 true,
                 0,
                 0,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+                null, null, null, null, null, null, null, null, null, new Enrollment(null, false, null, null, null), null, null, null);
     }
 
     private static PeerDocument stored(String name) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.peer.signing;
 
+import dev.fileswarm.tracker.store.StoreFormat;
 import static dev.fileswarm.tracker.SignatureVectors.MEMBER;
 import static dev.fileswarm.tracker.SignatureVectors.TRACKER_ID;
 import static dev.fileswarm.tracker.SignatureVectors.at;
@@ -52,7 +53,7 @@ class IdentityVectorsTest {
             MongoTemplate mongo = new MongoTemplate(client, "fileswarm");
             mongo.insert(new ClusterDocument(
                     ClusterDocument.ID,
-                    TRACKER_ID,
+                    TRACKER_ID.getBytes(StandardCharsets.UTF_8), StoreFormat.CURRENT,
                     privateKey,
                     bytes("/cluster/publicKey"),
                     new byte[0],
