@@ -3590,198 +3590,6 @@ paths:
       summary: Get a version by its number
       tags:
       - artifacts
-  /api/v1/artifacts/{owner}/{name}/versions/{number}/signature:
-    put:
-      description: "For the owner, and not for a writer's version."
-      operationId: signVersionAgain
-      parameters:
-      - example: ann
-        in: path
-        name: owner
-        required: true
-        schema:
-          type: string
-          description: A peer name (case-insensitive).
-          not:
-            type: string
-            pattern: "^([Ff][Ii][Ll][Ee][Ss][Ww][Aa][Rr][Mm]|[Ll][Ii][Ss][Tt]|[Ss][Aa][Yy]|[Ss][Ee][Rr][Vv][Ee][Rr]|[Ss][Tt][Aa][Rr][Tt]|[Ss][Tt][Oo][Pp])$"
-          pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,31}$"
-      - example: hello
-        in: path
-        name: name
-        required: true
-        schema:
-          type: string
-          maxLength: 255
-          not:
-            type: string
-            pattern: "^[.\\p{Z}]|\\p{Z}$|^[\\p{Z}\\p{C}\\p{M}\\u115F\\u1160\\u2800\\\
-              u3164\\uFFA0]*$"
-          pattern: "^[^/:\\\\*?%;\\x00-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+$"
-      - example: 1
-        in: path
-        name: number
-        required: true
-        schema:
-          type: integer
-          format: int64
-          minimum: 1
-      requestBody:
-        content:
-          application/json:
-            examples:
-              form:
-                summary: Template (replace the signature)
-                value:
-                  signature: AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
-            schema:
-              $ref: "#/components/schemas/SignatureRequest"
-        required: true
-      responses:
-        "204":
-          description: No Content
-        "400":
-          content:
-            application/problem+json:
-              examples:
-                malformed-request:
-                  $ref: "#/components/examples/malformed-request"
-                name-invalid:
-                  $ref: "#/components/examples/name-invalid"
-                unknown-field:
-                  $ref: "#/components/examples/unknown-field"
-                unknown-parameter:
-                  $ref: "#/components/examples/unknown-parameter"
-                validation-failed:
-                  $ref: "#/components/examples/validation-failed"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`validation-failed`: Invalid value. `malformed-request`: Malformed\
-            \ request. `unknown-field`: Unknown field. `unknown-parameter`: Unknown\
-            \ parameter. `name-invalid`: Invalid name."
-        "401":
-          content:
-            application/problem+json:
-              examples:
-                not-signed-in:
-                  $ref: "#/components/examples/not-signed-in"
-                token-expired:
-                  $ref: "#/components/examples/token-expired"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
-        "403":
-          content:
-            application/problem+json:
-              examples:
-                bad-signature:
-                  $ref: "#/components/examples/bad-signature"
-                no-key:
-                  $ref: "#/components/examples/no-key"
-                not-allowed:
-                  $ref: "#/components/examples/not-allowed"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `bad-signature`: Invalid signature.\
-            \ `no-key`: Key required."
-        "404":
-          content:
-            application/problem+json:
-              examples:
-                artifact-not-found:
-                  $ref: "#/components/examples/artifact-not-found"
-                unknown-peer:
-                  $ref: "#/components/examples/unknown-peer"
-                version-not-found:
-                  $ref: "#/components/examples/version-not-found"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: Peer not found. `artifact-not-found`: Artifact\
-            \ not found. `version-not-found`: Version not found."
-        "406":
-          content:
-            application/problem+json:
-              examples:
-                not-acceptable:
-                  $ref: "#/components/examples/not-acceptable"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: Not acceptable."
-        "408":
-          content:
-            application/problem+json:
-              examples:
-                too-slow:
-                  $ref: "#/components/examples/too-slow"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`too-slow`: Request timeout."
-        "413":
-          content:
-            application/problem+json:
-              examples:
-                too-large:
-                  $ref: "#/components/examples/too-large"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`too-large`: Request too large."
-        "415":
-          content:
-            application/problem+json:
-              examples:
-                unsupported-media-type:
-                  $ref: "#/components/examples/unsupported-media-type"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`unsupported-media-type`: Unsupported media type."
-        "421":
-          content:
-            application/problem+json:
-              examples:
-                wrong-host:
-                  $ref: "#/components/examples/wrong-host"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: Host name not allowed."
-        "429":
-          content:
-            application/problem+json:
-              examples:
-                too-many:
-                  $ref: "#/components/examples/too-many"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`too-many`: Too many requests."
-        "431":
-          content:
-            application/problem+json:
-              examples:
-                headers-too-large:
-                  $ref: "#/components/examples/headers-too-large"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: Request headers too large."
-        "500":
-          content:
-            application/problem+json:
-              examples:
-                internal:
-                  $ref: "#/components/examples/internal"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`internal`: Internal error."
-        "503":
-          content:
-            application/problem+json:
-              examples:
-                store-unavailable:
-                  $ref: "#/components/examples/store-unavailable"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
-      summary: Sign a version with the owner's new key
-      tags:
-      - artifacts
   /api/v1/artifacts/{owner}/{name}/writers:
     get:
       operationId: getWriters
@@ -13069,125 +12877,6 @@ paths:
       summary: Sign out
       tags:
       - sessions
-  /api/v1/sessions/current/name-reuse:
-    get:
-      description: Agents before 0.3.0 exchange no data with a name that they know
-        by another key.
-      operationId: getNameReuse
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/NameReuse"
-          description: OK
-        "400":
-          content:
-            application/problem+json:
-              examples:
-                malformed-request:
-                  $ref: "#/components/examples/malformed-request"
-                unknown-parameter:
-                  $ref: "#/components/examples/unknown-parameter"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`malformed-request`: Malformed request. `unknown-parameter`:\
-            \ Unknown parameter."
-        "401":
-          content:
-            application/problem+json:
-              examples:
-                not-signed-in:
-                  $ref: "#/components/examples/not-signed-in"
-                token-expired:
-                  $ref: "#/components/examples/token-expired"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`not-signed-in`: Not signed in. `token-expired`: Token expired."
-        "403":
-          content:
-            application/problem+json:
-              examples:
-                not-allowed:
-                  $ref: "#/components/examples/not-allowed"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed."
-        "404":
-          content:
-            application/problem+json:
-              examples:
-                unknown-peer:
-                  $ref: "#/components/examples/unknown-peer"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`unknown-peer`: Peer not found."
-        "406":
-          content:
-            application/problem+json:
-              examples:
-                not-acceptable:
-                  $ref: "#/components/examples/not-acceptable"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`not-acceptable`: Not acceptable."
-        "413":
-          content:
-            application/problem+json:
-              examples:
-                too-large:
-                  $ref: "#/components/examples/too-large"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`too-large`: Request too large."
-        "421":
-          content:
-            application/problem+json:
-              examples:
-                wrong-host:
-                  $ref: "#/components/examples/wrong-host"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`wrong-host`: Host name not allowed."
-        "429":
-          content:
-            application/problem+json:
-              examples:
-                too-many:
-                  $ref: "#/components/examples/too-many"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`too-many`: Too many requests."
-        "431":
-          content:
-            application/problem+json:
-              examples:
-                headers-too-large:
-                  $ref: "#/components/examples/headers-too-large"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`headers-too-large`: Request headers too large."
-        "500":
-          content:
-            application/problem+json:
-              examples:
-                internal:
-                  $ref: "#/components/examples/internal"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`internal`: Internal error."
-        "503":
-          content:
-            application/problem+json:
-              examples:
-                store-unavailable:
-                  $ref: "#/components/examples/store-unavailable"
-              schema:
-                $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
-      summary: Ask whether the caller's name had another key
-      tags:
-      - sessions
   /api/v1/sessions/current/quotas:
     get:
       description: "Covers offers, holdings, artifacts and versions."
@@ -15137,8 +14826,7 @@ components:
       - name
     Attachments:
       type: object
-      description: The programs that are attached to a subscriber's folder. Reporting
-        them needs the feature `attachable`.
+      description: 'The programs that are attached to a subscriber''s folder. '
       properties:
         count:
           type: integer
@@ -15539,8 +15227,8 @@ components:
       - grant
     Health:
       type: object
-      description: Whether a subscriber's server answers. Absent without a check or
-        a server. Reporting it needs the feature `health`.
+      description: 'Whether a subscriber''s server answers. Absent without a check
+        or a server. '
       properties:
         reason:
           type: string
@@ -16258,21 +15946,6 @@ components:
       - counter
       - number
       - signature
-    NameReuse:
-      type: object
-      properties:
-        earlierAgents:
-          type: array
-          description: "If so, the online agents before 0.3.0 that may have pinned\
-            \ that key."
-          items:
-            type: string
-        reused:
-          type: boolean
-          description: Whether the name had another key before.
-      required:
-      - earlierAgents
-      - reused
     Neighbors:
       type: object
       properties:
@@ -17312,7 +16985,7 @@ components:
           - "null"
           description: "Whether a `waiting` subscriber waits for something outside\
             \ the rollout, such as a source or its disk. If absent, a `reason` means\
-            \ that it does. Needs the feature `report-flags`."
+            \ that it does."
         bytesDone:
           type:
           - integer
@@ -17325,7 +16998,7 @@ components:
           - integer
           - "null"
           format: int64
-          description: The bytes that came from other sites. Needs the feature `sites`.
+          description: The bytes that came from other sites.
           maximum: 9007199254740991
           minimum: 0
         bytesPerSecond:
@@ -17355,7 +17028,7 @@ components:
           - boolean
           - "null"
           description: "False if the subscriber's hook has not succeeded for `liveVersion`,\
-            \ or has failed since. Needs the feature `report-flags`."
+            \ or has failed since."
         counter:
           type: integer
           format: int64
@@ -17370,7 +17043,7 @@ components:
           - "null"
           format: int64
           description: "The counter of the tag's last move that the subscriber has\
-            \ verified, for a move that it refuses. Needs the feature `highest-counter`."
+            \ verified, for a move that it refuses."
           maximum: 9007199254740991
           minimum: 0
         highestVersion:
@@ -17379,7 +17052,7 @@ components:
           - "null"
           format: int64
           description: "The highest version number that the subscriber has verified,\
-            \ for a move that it refuses. Needs the feature `highest-version`."
+            \ for a move that it refuses."
           maximum: 9007199254740991
           minimum: 0
         liveVersion:
@@ -17769,15 +17442,6 @@ components:
       - name
       - nonce
       - signature
-    SignatureRequest:
-      type: object
-      additionalProperties: false
-      properties:
-        signature:
-          type: string
-          pattern: "^[A-Za-z0-9_-]{86}$"
-      required:
-      - signature
     StatusRequest:
       type: object
       additionalProperties: false
@@ -17797,8 +17461,7 @@ components:
           pattern: "^[a-z0-9][a-z0-9._-]{0,31}$"
     Step:
       type: object
-      description: "Local work, such as checking or copying files. Reporting it needs\
-        \ the feature `steps`."
+      description: "Local work, such as checking or copying files. "
       properties:
         bytesDone:
           type: integer
