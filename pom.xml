@@ -48,6 +48,7 @@
         <h2-mvstore.version>2.4.240</h2-mvstore.version>
         <directory-watcher.version>0.19.1</directory-watcher.version>
         <commons-compress.version>1.28.0</commons-compress.version>
+        <commons-io.version>2.22.0</commons-io.version>
         <zstd-jni.version>1.6.0-3</zstd-jni.version>
         <aws-sdk.version>2.61.7</aws-sdk.version>
         <!-- The WebJars from 10.26.6 to 10.28.0 have CVE-2026-22028. -->
@@ -216,6 +217,11 @@
                 <groupId>org.apache.commons</groupId>
                 <artifactId>commons-compress</artifactId>
                 <version>${commons-compress.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>commons-io</groupId>
+                <artifactId>commons-io</artifactId>
+                <version>${commons-io.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.github.luben</groupId>

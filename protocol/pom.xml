@@ -20,6 +20,10 @@
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>
         </dependency>
+        <dependency>
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+        </dependency>
         <!-- Annotations that only the tracker reads. The agent runs without them. -->
         <dependency>
             <groupId>org.hibernate.validator</groupId>

@@ -1,15 +1,15 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.base.text.Utf8;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.history.TextPatch;
+import dev.fileswarm.protocol.SavedText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -62,16 +62,14 @@ record FilePreview(Kind kind, long size, String mediaType, String data) {
             Kind kind = type.equals(PDF_TYPE) ? Kind.PDF : Kind.IMAGE;
             return new FilePreview(kind, sizeBytes, type, Base64.getEncoder().encodeToString(bytes.toByteArray()));
         }
-        byte[] content = bytes.toByteArray();
-        return isReadable(content)
-                ? new FilePreview(Kind.TEXT, sizeBytes, "", TextPatch.decode(content))
+        String text = new SavedText(bytes.toByteArray(), StandardCharsets.UTF_8).lenient();
+        return isReadable(text)
+                ? new FilePreview(Kind.TEXT, sizeBytes, "", text)
                 : new FilePreview(Kind.BINARY, sizeBytes, "", "");
     }
 
-    /** Any bytes are valid Windows-1252, so only control characters tell other data from such text. */
-    private static boolean isReadable(byte[] bytes) {
-        return TextPatch.isText(bytes)
-                && (Utf8.isValid(bytes)
-                        || IntStream.range(0, bytes.length).noneMatch(at -> bytes[at] > 0 && bytes[at] < '\b'));
+    /** Text in an old encoding has invalid bytes too, so only control characters tell other data from it. */
+    private static boolean isReadable(String text) {
+        return !text.contains("\0") && (!text.contains("\ufffd") || text.chars().noneMatch(c -> c < '\b'));
     }
 }

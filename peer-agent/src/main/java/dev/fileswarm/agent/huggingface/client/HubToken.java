@@ -2,6 +2,7 @@ package dev.fileswarm.agent.huggingface.client;
 
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.protocol.SavedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ public final class HubToken {
         Optional<Path> file = savedFile(environment);
         if (isDisabled || file.isEmpty()) return Optional.empty();
         try {
-            String saved = Files.readString(file.get(), StandardCharsets.ISO_8859_1);
+            String saved = new SavedText(Files.readAllBytes(file.get()), StandardCharsets.UTF_8).lenient();
             return saved.isBlank()
                     ? Optional.empty()
                     : Optional.of(new HubToken(saved, file.get().toString()));

@@ -5,13 +5,13 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.peer.transport.UnusableFileException;
 import dev.fileswarm.agent.platform.disk.Disk;
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The pinned keys of signers and of partners in private chat. Data links use no pins. The file has a line for each name,
  * {@code TRACKER NAME KEY}, and {@code #} begins a comment. Thread-safe; other processes may use the same file.
  */
 public final class KnownPeers {
-    /** What is of interest is ASCII; what else stands there stays as it is. */
-    private static final Charset ANY_BYTES = StandardCharsets.ISO_8859_1;
+    /** A line with other characters has been saved in an encoding that would hide its pin. */
+    private static final Pattern COMMENT_OR_ASCII = Pattern.compile("(?s)#.*|[\\s!-~]*");
 
     private static final long LOCK_START = Disk.current().lockStart();
 
@@ -66,8 +67,10 @@ public final class KnownPeers {
                 FileLock _ = channel.lock(LOCK_START, Long.MAX_VALUE - LOCK_START, /* shared= */ false)) {
             Optional<PeerKey> pinnedMeanwhile = find(lines(), trackerId, name);
             if (pinnedMeanwhile.isPresent()) return pinnedMeanwhile.get();
-            String line = (endsInLine(channel) ? "" : "\n") + trackerId + " " + name + " " + key + "\n";
-            ByteBuffer bytes = StandardCharsets.UTF_8.encode(line);
+            SavedText saved = read();
+            String text = saved.lenient();
+            String lineEnd = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
+            ByteBuffer bytes = saved.charset().encode(lineEnd + trackerId + " " + name + " " + key + "\n");
             boolean isNewFile = channel.size() == 0;
             channel.position(channel.size());
             while (bytes.hasRemaining()) channel.write(bytes);
@@ -86,12 +89,13 @@ public final class KnownPeers {
     public synchronized void accept(String trackerId, PeerName name, PeerKey key) throws IOException {
         if (pin(trackerId, name, key).equals(key)) return;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            long offset = 0;
-            for (String line : Files.readString(file, ANY_BYTES).split("[\r\n]")) {
+            SavedText saved = read();
+            int offset = 0;
+            for (String line : saved.lenient().split("[\r\n]")) {
                 String[] words = line.strip().split("\\s+");
                 if (isFor(words, trackerId, name)) {
-                    ByteBuffer bytes = ANY_BYTES.encode(key.toString());
-                    channel.position(offset + line.lastIndexOf(words[2]));
+                    channel.position(saved.byteOffsetOf(offset + line.lastIndexOf(words[2])));
+                    ByteBuffer bytes = saved.charset().encode(key.toString());
                     while (bytes.hasRemaining()) channel.write(bytes);
                     break;
                 }
@@ -127,7 +131,20 @@ public final class KnownPeers {
 
     private List<String> lines() throws IOException {
         UnusableFileException.refuseFolder(file);
-        return Files.exists(file) ? Files.readAllLines(file, ANY_BYTES) : List.of();
+        List<String> lines = Files.exists(file) ? read().lenient().lines().toList() : List.of();
+        for (int number = 1; number <= lines.size(); number++) {
+            if (!COMMENT_OR_ASCII.matcher(lines.get(number - 1).trim()).matches())
+                throw new UnusableFileException(
+                        file + ", line " + number + ": characters that no pin has",
+                        "save the file as UTF-8, or correct the line",
+                        null);
+        }
+        return lines;
+    }
+
+    /** Pins are ASCII, so a comment may be in any encoding that includes it. */
+    private SavedText read() throws IOException {
+        return new SavedText(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
     }
 
     private Optional<PeerKey> find(List<String> lines, String trackerId, PeerName name) throws IOException {
@@ -148,12 +165,5 @@ public final class KnownPeers {
 
     private static boolean isFor(String[] words, String trackerId, PeerName name) {
         return words.length == 3 && words[0].equals(trackerId) && words[1].equalsIgnoreCase(name.value());
-    }
-
-    private static boolean endsInLine(FileChannel channel) throws IOException {
-        if (channel.size() == 0) return true;
-        ByteBuffer last = ByteBuffer.allocate(1);
-        channel.read(last, channel.size() - 1);
-        return last.get(0) == '\n';
     }
 }

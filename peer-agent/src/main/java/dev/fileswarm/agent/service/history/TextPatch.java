@@ -1,11 +1,9 @@
 package dev.fileswarm.agent.service.history;
 
-import dev.fileswarm.agent.base.text.Utf8;
 import dev.fileswarm.agent.base.time.Pacer;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.service.history.LineDiff.Edit;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -22,7 +20,6 @@ public final class TextPatch {
     public static final int MAX_FILE_BYTES = 2 << 20;
 
     private static final int CONTEXT_LINES = 3;
-    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
     private static final byte[] NOTHING = {};
 
     /** The digits that Git prints of an object's id. */
@@ -36,11 +33,6 @@ public final class TextPatch {
             if (value == 0) return false;
         }
         return true;
-    }
-
-    /** Decodes text for a reader: as UTF-8, or else as Windows-1252, which has the letters of Latin-1. */
-    public static String decode(byte[] bytes) {
-        return new String(bytes, Utf8.isValid(bytes) ? StandardCharsets.UTF_8 : WINDOWS_1252);
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.service.download.DownloadStatus;
 import dev.fileswarm.agent.service.history.TextPatch;
 import dev.fileswarm.protocol.name.ArtifactId;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,11 +55,13 @@ class HistoryRoutesTest {
     void a_machine_without_a_copy_previews_small_text() throws Exception {
         Files.write(source.resolve("binary"), new byte[1]);
         Files.write(source.resolve("large"), new byte[TextPatch.MAX_FILE_BYTES + 1]);
-        Files.write(source.resolve("windows"), new byte[] {'5', (byte) 0x80, (byte) 0xfc});
+        Files.writeString(source.resolve("windows"), "\ufeff5€ü", StandardCharsets.UTF_16LE);
+        Files.writeString(source.resolve("latin"), "café", StandardCharsets.ISO_8859_1);
         Files.write(source.resolve("noise"), new byte[] {1, (byte) 0xfc});
         agents.push(source, "docs");
         try (OpenPage page = open("bob")) {
             assertThat(preview(page, "windows").path("data").asString()).isEqualTo("5€ü");
+            assertThat(preview(page, "latin").path("data").asString()).isEqualTo("caf\ufffd");
             assertThat(preview(page, "noise").path("kind").asString()).isEqualTo("BINARY");
             assertThat(preview(page, "lab/notes").path("data").asString()).isEqualTo("first");
             assertThat(preview(page, "binary").path("kind").asString()).isEqualTo("BINARY");

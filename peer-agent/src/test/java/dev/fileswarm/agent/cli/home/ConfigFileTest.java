@@ -39,7 +39,7 @@ class ConfigFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false", "UTF-16BE,false"})
+    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true"})
     @Needs(Ability.POSIX_NAMES)
     void unicode_encodings_are_read_and_survive_a_change(String charset, boolean hasMark) throws IOException {
         String text = "# café\r\nshared-folder = \"/srv/销售\"\r\n";
@@ -56,6 +56,13 @@ class ConfigFileTest {
         Files.writeString(file, "name = \"anna\"\n# café\n", StandardCharsets.ISO_8859_1);
 
         assertThat(fileswarm.run("paths").err()).contains("line 2: invalid UTF-8; save the file as UTF-8");
+    }
+
+    @Test
+    void utf_16_without_a_mark_is_refused_by_name() throws IOException {
+        Files.writeString(file, "name = \"anna\"\n", StandardCharsets.UTF_16LE);
+
+        assertThat(fileswarm.run("paths").err()).contains(file.toString(), "save the file as UTF-8");
     }
 
     @Test

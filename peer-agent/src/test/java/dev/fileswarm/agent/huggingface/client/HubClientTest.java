@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -181,6 +182,16 @@ class HubClientTest {
         resolve();
 
         assertThat(headers(hub.hubRequests, "Authorization")).containsExactly("Bearer saved", "Bearer given", null);
+    }
+
+    @Test
+    void a_token_that_powershell_has_saved_is_sent() throws Exception {
+        Path file = Files.writeString(folder.resolve("token"), "\ufeffsaved\r\n", StandardCharsets.UTF_16LE);
+        environment.put("HF_TOKEN_PATH", file.toString());
+
+        resolve();
+
+        assertThat(headers(hub.hubRequests, "Authorization")).containsExactly("Bearer saved");
     }
 
     @ParameterizedTest

@@ -7,11 +7,15 @@ import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KnownPeersTest {
     @TempDir
@@ -63,6 +67,29 @@ class KnownPeersTest {
         known.accept("t", alice, second);
 
         assertThat(Files.readString(file)).isEqualTo(text.formatted(second));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "windows-1252,false"})
+    void pinsHoldInTheEncodingThatAnEditorHasSaved(Charset charset, boolean hasMark) throws IOException {
+        String text = (hasMark ? "\ufeff" : "") + "t alice " + first + "\r\n# café\r\nt bob %s\r\n";
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text.formatted(first), charset);
+
+        assertThat(known.pin("t", alice, second)).isEqualTo(first);
+        known.accept("t", new PeerName("bob"), second);
+        known.pin("u", alice, second);
+
+        assertThat(Files.readString(file, charset)).isEqualTo(text.formatted(second) + "u Alice " + second + "\n");
+    }
+
+    @Test
+    void anEncodingThatWouldHideAPinIsRefused() throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "t alice " + first + "\r\n", StandardCharsets.UTF_16LE);
+
+        assertThatThrownBy(() -> known.pin("t", alice, second))
+                .hasMessageContainingAll(file.toString(), "line 1", "save the file as UTF-8");
     }
 
     @Test

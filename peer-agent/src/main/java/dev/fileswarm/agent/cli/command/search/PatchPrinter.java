@@ -103,10 +103,8 @@ record PatchPrinter(Invocation invocation, AgentService agent, FetchOptions opti
             invocation.output().requireWritten();
             return;
         }
-        // Each line is decoded by itself, because the paths and the two sides can have different encodings.
-        new String(patch, StandardCharsets.ISO_8859_1)
+        new String(patch, StandardCharsets.UTF_8)
                 .lines()
-                .map(line -> TextPatch.decode(line.getBytes(StandardCharsets.ISO_8859_1)))
                 .forEach(line -> invocation.output().line(styleOf(line).of(line.replace("\t", "    "))));
     }
 

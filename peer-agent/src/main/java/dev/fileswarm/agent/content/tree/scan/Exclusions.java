@@ -7,9 +7,8 @@ import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.DesktopFiles;
 import dev.fileswarm.agent.content.tree.GlobList;
 import dev.fileswarm.agent.platform.names.PathNames;
+import dev.fileswarm.protocol.SavedText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,18 +71,12 @@ final class Exclusions {
             if (Files.size(file) > MAX_IGNORE_FILE_BYTES)
                 throw new IllegalArgumentException(
                         "it has more than " + Count.size(MAX_IGNORE_FILE_BYTES) + " of patterns");
-            return withIgnoreFile(decode(Files.readAllBytes(file)), depth);
+            return withIgnoreFile(SavedText.decode(Files.readAllBytes(file)), depth);
         } catch (IllegalArgumentException e) {
             throw ScanException.invalidIgnoreFile(file, String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw ScanException.readFailed(file, e);
         }
-    }
-
-    /** Notepad's "Unicode", and the {@code >} of Windows PowerShell, write UTF-16 with a byte order mark. */
-    private static String decode(byte[] text) {
-        int mark = text.length < 2 ? 0 : ByteBuffer.wrap(text).getChar();
-        return new String(text, mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
 
     /** The rules for a subfolder that is taken, before its own ignore file is added. */

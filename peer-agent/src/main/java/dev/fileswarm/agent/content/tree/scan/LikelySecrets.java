@@ -3,6 +3,7 @@ package dev.fileswarm.agent.content.tree.scan;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.TrackerFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -143,13 +144,20 @@ public final class LikelySecrets {
 
     private static boolean holdsKey(Path file) throws ScanException {
         try (InputStream in = Files.newInputStream(file)) {
-            String text = new String(in.readNBytes(PROBE_BYTES), StandardCharsets.ISO_8859_1);
-            return (mentionsKey(text) && PRIVATE_KEY.matcher(text).find())
-                    || AccessTokens.occurIn(text)
-                    || text.startsWith(TrackerFile.BACKUP_MAGIC);
+            // Secrets are ASCII, so the bytes are searched as they are, whatever surrounds them.
+            byte[] bytes = in.readNBytes(PROBE_BYTES);
+            SavedText saved = new SavedText(bytes, StandardCharsets.ISO_8859_1);
+            return holdsKey(new String(bytes, StandardCharsets.ISO_8859_1))
+                    || (saved.hasMark() && holdsKey(saved.lenient()));
         } catch (IOException e) {
             throw ScanException.readFailed(file, e);
         }
+    }
+
+    private static boolean holdsKey(String text) {
+        return (mentionsKey(text) && PRIVATE_KEY.matcher(text).find())
+                || AccessTokens.occurIn(text)
+                || text.startsWith(TrackerFile.BACKUP_MAGIC);
     }
 
     /** Many times faster than the pattern. {@code transfer.args} names this method, so that it is compiled early. */

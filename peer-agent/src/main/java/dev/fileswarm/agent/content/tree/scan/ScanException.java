@@ -134,7 +134,7 @@ public final class ScanException extends IOException {
 
     static ScanException invalidIgnoreFile(Path file, String why) {
         return new ScanException(
-                Kind.INVALID_IGNORE_FILE, "use", file, why, "correct the pattern; the syntax is that of .gitignore");
+                Kind.INVALID_IGNORE_FILE, "use", file, why, "correct the file; the syntax is that of .gitignore");
     }
 
     static ScanException notShareable(Path source, String why) {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http.format;
 
+import dev.fileswarm.protocol.SavedText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.Writer;
@@ -96,10 +97,9 @@ public final class Propfind {
         return request;
     }
 
-    /** XML in UTF-16 starts with a byte order mark. The JDK's own decoder would print its errors on the agent's terminal. */
+    /** The parser's own decoder would print its errors on the agent's terminal. */
     private static String decode(byte[] body) {
-        boolean isUtf16 = body[0] == (byte) 0xfe || body[0] == (byte) 0xff;
-        return new String(body, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\ufeff", "");
+        return new SavedText(body, StandardCharsets.UTF_8).lenient();
     }
 
     /** Reads to the end of the current element, and returns the names of its children. */
