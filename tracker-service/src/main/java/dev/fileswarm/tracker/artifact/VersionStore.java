@@ -101,18 +101,21 @@ class VersionStore implements StoreIndexes {
     /** Turns a version into a tombstone, which counts against no quota and keeps a delayed publish from taking its number. */
     void tombstone(ArtifactId id, long number, Instant now) {
         Update removal = new Update()
-.set("member", ArtifactDocument.NOBODY)
+                .set("member", ArtifactDocument.NOBODY)
                 .set("time", now)
                 .set("signature", "")
                 .unset("message")
                 .unset("attributes")
                 .unset("body")
                 .unset("tag");
-        mongo.updateFirst(Query.query(where("_id").is(ArtifactIds.versionKey(id, number))), removal, VersionDocument.class);
+        mongo.updateFirst(
+                Query.query(where("_id").is(ArtifactIds.versionKey(id, number))), removal, VersionDocument.class);
     }
 
     void expireTombstones(Instant now) {
-        mongo.remove(ofMember(ArtifactDocument.NOBODY).addCriteria(where("time").lt(now.minus(TOMBSTONE_LIFETIME))), VersionDocument.class);
+        mongo.remove(
+                ofMember(ArtifactDocument.NOBODY).addCriteria(where("time").lt(now.minus(TOMBSTONE_LIFETIME))),
+                VersionDocument.class);
     }
 
     /** The tombstones among {@code count} consecutive numbers. */

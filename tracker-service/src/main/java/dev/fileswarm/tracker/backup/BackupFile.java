@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.backup;
 
-import dev.fileswarm.tracker.store.StoreFormat;
 import dev.fileswarm.protocol.TrackerFile;
+import dev.fileswarm.tracker.store.StoreFormat;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.backup;
 
-import dev.fileswarm.tracker.store.StoreFormat;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.platform.FileAccess;
 import dev.fileswarm.tracker.shared.DurableFiles;
+import dev.fileswarm.tracker.store.StoreFormat;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

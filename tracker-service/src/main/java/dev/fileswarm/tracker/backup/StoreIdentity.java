@@ -1,13 +1,13 @@
 package dev.fileswarm.tracker.backup;
 
-import org.bson.BsonValue;
-import java.nio.charset.StandardCharsets;
-import dev.fileswarm.tracker.store.StoreFormat;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
+import dev.fileswarm.tracker.store.StoreFormat;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
+import org.bson.BsonValue;
 
 /**
  * Which cluster a store holds. During a restore, a placeholder without a key stands in for the cluster's identity, so that no
@@ -35,14 +35,15 @@ public record StoreIdentity(Optional<String> cluster, boolean isHalfRestored, in
 
     public static StoreIdentity of(BsonDocument identity) {
         return new StoreIdentity(
-                Optional.ofNullable(identity.get(CLUSTER_ID))
-                        .map(StoreIdentity::text),
+                Optional.ofNullable(identity.get(CLUSTER_ID)).map(StoreIdentity::text),
                 identity.containsKey(RESTORING),
- StoreFormat.of(identity));
+                StoreFormat.of(identity));
     }
 
     /** Backups and start-up checks also read stores that have not been migrated, in which the id is a string. */
     private static String text(BsonValue id) {
-        return id.isString() ? id.asString().getValue() : new String(id.asBinary().getData(), StandardCharsets.UTF_8);
+        return id.isString()
+                ? id.asString().getValue()
+                : new String(id.asBinary().getData(), StandardCharsets.UTF_8);
     }
 }

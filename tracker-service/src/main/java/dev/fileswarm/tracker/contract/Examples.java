@@ -37,7 +37,6 @@ final class Examples {
             "setWriters",
             "disableWriter",
             "enableWriter",
-            
             "getRollout",
             "listRolloutSubscribers",
             "listTagMoves",

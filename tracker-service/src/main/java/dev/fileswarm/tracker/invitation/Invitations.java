@@ -129,10 +129,10 @@ public class Invitations implements StoreIndexes {
     }
 
     public static String idOf(String secret) {
- return hash(secret).substring(0, ID_LENGTH);
- }
+        return hash(secret).substring(0, ID_LENGTH);
+    }
 
- public Optional<Invitation> withSecret(String secret) {
+    public Optional<Invitation> withSecret(String secret) {
         return find(idOf(secret)).filter(found -> found.hash().equals(hash(secret)));
     }
 

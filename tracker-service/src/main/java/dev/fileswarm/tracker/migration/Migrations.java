@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.migration;
 
-import dev.fileswarm.tracker.store.Upsert;
 import static com.mongodb.client.model.Filters.and;
 import static com.mongodb.client.model.Filters.eq;
 import static com.mongodb.client.model.Filters.exists;
@@ -20,6 +19,7 @@ import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.tracker.content.FileName;
 import dev.fileswarm.tracker.invitation.Invitations;
 import dev.fileswarm.tracker.store.StoreFormat;
+import dev.fileswarm.tracker.store.Upsert;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,7 +100,8 @@ final class Migrations {
     }
 
     private static void addMissingFields(MongoDatabase store) {
-        Document noLosses = new Document("exposed", List.of()).append("canaries", List.of()).append("others", List.of());
+        Document noLosses =
+                new Document("exposed", List.of()).append("canaries", List.of()).append("others", List.of());
         setMissing(store, "rollouts", "losses", noLosses);
         setMissing(store, "rollouts", "haltedBy", List.of());
         for (String field : List.of("archives", "archivedOwners", "attachable"))
@@ -111,7 +112,8 @@ final class Migrations {
         MongoCollection<Document> histories = store.getCollection("tagMoves");
         histories.find().forEach(history -> {
             List<Document> moves = history.getList("moves", Document.class);
-            List<Document> completed = moves.stream().map(Migrations::completedMove).toList();
+            List<Document> completed =
+                    moves.stream().map(Migrations::completedMove).toList();
             if (!completed.equals(moves))
                 histories.updateOne(
                         and(eq(history.getString("_id")), eq("revision", history.getLong("revision"))),
@@ -130,17 +132,22 @@ final class Migrations {
     /** Release 0.2.0 kept no history of a tag. A rollback needs a good move in it, so one is inferred. */
     private static void inferHistories(MongoDatabase store) {
         MongoCollection<Document> histories = store.getCollection("tagMoves");
-        Set<String> recorded = histories.find().projection(include("_id")).map(one -> one.getString("_id")).into(new HashSet<>());
+        Set<String> recorded = histories
+                .find()
+                .projection(include("_id"))
+                .map(one -> one.getString("_id"))
+                .into(new HashSet<>());
         store.getCollection("artifacts").find().forEach(artifact -> {
             String name = artifact.getString("owner") + "/" + artifact.getString("name");
             List<Document> tags = new ArrayList<>(artifact.getList("otherTags", Document.class, List.of()));
             if (artifact.get("latest") instanceof Document latest) tags.add(latest);
             for (Document tag : tags) {
                 String key = name + ":" + tag.getString("name");
-                if (recorded.contains(key) || !tag.get("attributes", new Document()).containsKey("previous")) continue;
+                if (recorded.contains(key)
+                        || !tag.get("attributes", new Document()).containsKey("previous")) continue;
                 goodMoveBefore(store, name, artifact.getString("member"), tag)
                         .ifPresent(move -> Upsert.run(() -> histories.updateOne(
- eq(key),
+                                eq(key),
                                 combine(setOnInsert("revision", 1L), setOnInsert("moves", List.of(move))),
                                 new UpdateOptions().upsert(true))));
             }
@@ -148,7 +155,8 @@ final class Migrations {
     }
 
     /** If most subscribers still run an earlier version of the tag, that version must have been good. */
-    private static Optional<Document> goodMoveBefore(MongoDatabase store, String artifact, String member, Document tag) {
+    private static Optional<Document> goodMoveBefore(
+            MongoDatabase store, String artifact, String member, Document tag) {
         TreeMap<Long, Integer> machinesByVersion = new TreeMap<>();
         store.getCollection("subscriberReports")
                 .find(and(eq("rollout", artifact + ":" + tag.getString("name")), exists("liveVersion")))
@@ -160,9 +168,12 @@ final class Migrations {
         if (most == null || most.getKey().equals(tag.getLong("number"))) return Optional.empty();
 
         String versionKey = String.format(Locale.ROOT, "%s/%019d", artifact, Long.MAX_VALUE - most.getKey());
-        return Optional.ofNullable(store.getCollection("versions").find(and(eq(versionKey), eq("member", member))).first())
+        return Optional.ofNullable(store.getCollection("versions")
+                        .find(and(eq(versionKey), eq("member", member)))
+                        .first())
                 .map(version -> version.get("tag", Document.class))
-                .filter(move -> move.getString("name").equals(tag.getString("name")) && move.getLong("counter") < tag.getLong("counter"))
+                .filter(move -> move.getString("name").equals(tag.getString("name"))
+                        && move.getLong("counter") < tag.getLong("counter"))
                 .map(move -> completedMove(new Document("move", move)
                         .append("phase", "RELEASED")
                         .append("subscribers", most.getValue())
@@ -192,6 +203,7 @@ final class Migrations {
     }
 
     private static Document identity(MongoDatabase store) {
-        return Objects.requireNonNull(store.getCollection(CLUSTER).find(eq(IDENTITY)).first());
+        return Objects.requireNonNull(
+                store.getCollection(CLUSTER).find(eq(IDENTITY)).first());
     }
 }

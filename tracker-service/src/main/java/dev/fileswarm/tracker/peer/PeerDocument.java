@@ -89,7 +89,7 @@ public record PeerDocument(
     }
 
     public boolean isEphemeral() {
-        return  enrollment.ephemeral();
+        return enrollment.ephemeral();
     }
 
     public boolean hasGrace() {
@@ -98,7 +98,7 @@ public record PeerDocument(
 
     private String site() {
         if (status != null && status.site() != null) return status.site();
-        return  enrollment.site();
+        return enrollment.site();
     }
 
     public PeerName peerName() {

@@ -135,7 +135,7 @@ public class Tokens implements StoreIndexes {
 
     private Caller operator(TokenDocument token, Instant now) {
         if (ownOperators.contains(token.id())) return Caller.OPERATOR;
-        if ( token.expiresAt().isAfter(now)) return Caller.OPERATOR;
+        if (token.expiresAt().isAfter(now)) return Caller.OPERATOR;
         throw new ProblemException(
                 ErrorCode.NOT_SIGNED_IN,
                 "This operator token has expired. Use the one in the file 'operator-token' in the data folder of a"

@@ -3,18 +3,14 @@ package dev.fileswarm.tracker.rollout;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.protocol.rollout.Outcome;
-import dev.fileswarm.protocol.rollout.Phase;
 import dev.fileswarm.tracker.artifact.CurrentTag;
 import dev.fileswarm.tracker.artifact.TagId;
 import dev.fileswarm.tracker.artifact.TagLookup;
 import dev.fileswarm.tracker.artifact.TagMoving;
 import dev.fileswarm.tracker.store.BulkInsert;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;

@@ -129,8 +129,7 @@ record RolloutDocument(
     }
 
     RolloutState state() {
-        return new RolloutState(
-                phase, haltedIn, attempt, canaries, batch, losses, soak);
+        return new RolloutState(phase, haltedIn, attempt, canaries, batch, losses, soak);
     }
 
     /** The next revision, or this one if nothing has changed. */

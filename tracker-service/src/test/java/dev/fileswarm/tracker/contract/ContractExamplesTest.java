@@ -72,11 +72,9 @@ class ContractExamplesTest {
             new Step("reviewSuccession", "stranger", 403),
             new Step("replaceKey", "stranger", 403),
             new Step("listSuccessions", "stranger", 200),
-            
             new Step("proveWriterKey", "ann", 403),
             new Step("publishMirrorRecords", "ann", 400),
             new Step("listMirrorRecords", "swagger-example", 200),
-            
             new Step("getQuotas", "ann", 200),
             new Step("getWriters", "stranger", 404),
             new Step("replaceSubscriptions", "swagger-example", 204, 204),

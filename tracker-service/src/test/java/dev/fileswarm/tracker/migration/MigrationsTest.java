@@ -70,7 +70,8 @@ class MigrationsTest {
     @BeforeEach
     void openStore() {
         uri = newStore();
-        store = closedAfterwards(MongoClients.create(uri)).getDatabase(Objects.requireNonNull(new ConnectionString(uri).getDatabase()));
+        store = closedAfterwards(MongoClients.create(uri))
+                .getDatabase(Objects.requireNonNull(new ConnectionString(uri).getDatabase()));
     }
 
     @AfterEach
@@ -80,7 +81,8 @@ class MigrationsTest {
 
     @ParameterizedTest
     @Releases
-    void trackers_may_migrate_a_released_store_together_and_a_late_one_changes_nothing(ReleasedTracker release) throws IOException {
+    void trackers_may_migrate_a_released_store_together_and_a_late_one_changes_nothing(ReleasedTracker release)
+            throws IOException {
         release.restoreInto(uri);
         String id = identity().getString("trackerId").getValue();
 
@@ -89,9 +91,25 @@ class MigrationsTest {
         other.join();
 
         assertThat(StoreFormat.of(identity())).isEqualTo(StoreFormat.CURRENT);
-        assertThat(identity().getBinary("trackerId").getData()).as("no string, so that 0.9.0 refuses the store").asString(UTF_8).isEqualTo(id);
-        Map.of("peers", "enrollment", "rollouts", "losses", "subscriptions", "attachable", "tagMoves", "moves.0.census", "formerKeys", "none")
-                .forEach((collection, field) -> assertThat(store.getCollection(collection).find(exists(field, false))).as(collection).isEmpty());
+        assertThat(identity().getBinary("trackerId").getData())
+                .as("no string, so that 0.9.0 refuses the store")
+                .asString(UTF_8)
+                .isEqualTo(id);
+        Map.of(
+                        "peers",
+                        "enrollment",
+                        "rollouts",
+                        "losses",
+                        "subscriptions",
+                        "attachable",
+                        "tagMoves",
+                        "moves.0.census",
+                        "formerKeys",
+                        "none")
+                .forEach((collection, field) -> assertThat(
+                                store.getCollection(collection).find(exists(field, false)))
+                        .as(collection)
+                        .isEmpty());
         var migrated = contents();
         Migrations.ALL.forEach(migration -> migration.accept(store));
         assertThat(contents()).isEqualTo(migrated);
@@ -141,7 +159,12 @@ class MigrationsTest {
         ReleasedTracker.FIRST.restoreInto(uri);
         TestTracker tracker = closedAfterwards(ReleasedTracker.FIRST.startOn(uri));
 
-        assertThat(tracker.api().as(tracker.operatorToken()).get("/api/v1/members").is(200).json().findValuesAsString("invitation"))
+        assertThat(tracker.api()
+                        .as(tracker.operatorToken())
+                        .get("/api/v1/members")
+                        .is(200)
+                        .json()
+                        .findValuesAsString("invitation"))
                 .hasSize(5)
                 .containsOnly(tracker.bean(StandingInvitation.class).current().id());
     }
@@ -163,8 +186,13 @@ class MigrationsTest {
         TestTracker after = upgrade(before);
 
         for (String query : List.of("销售", "creme", "report", "wifi"))
-            assertThat(after.api().get("/api/v1/offers?q=" + URLEncoder.encode(query, UTF_8)).json().path("items")).hasSize(1);
-        assertThat(after.api().get("/api/v1/artifacts?q=modele3").json().path("items")).hasSize(1);
+            assertThat(after.api()
+                            .get("/api/v1/offers?q=" + URLEncoder.encode(query, UTF_8))
+                            .json()
+                            .path("items"))
+                    .hasSize(1);
+        assertThat(after.api().get("/api/v1/artifacts?q=modele3").json().path("items"))
+                .hasSize(1);
     }
 
     @Test
@@ -176,11 +204,17 @@ class MigrationsTest {
         TestRollout.subscribe(web, "Ann/Model:latest").is(204);
         TestVersion.of(ann, "Model", 1).publish().is(201);
         TestRollout.start(ann, "Model", 2, Map.of("previous", "1"));
- TestRollout.start(ann, "Model", 3, Map.of("previous", "2")).report(web, "failed", "liveVersion", 1);
+        TestRollout.start(ann, "Model", 3, Map.of("previous", "2")).report(web, "failed", "liveVersion", 1);
         store.getCollection("tagMoves").drop();
 
-        assertThat(upgrade(before).api().get("/api/v1/rollouts/Ann/Model/latest/moves").is(200).json().path("items"))
-                .extracting(move -> move.path("version") + " " + move.path("outcome").asString())
+        assertThat(upgrade(before)
+                        .api()
+                        .get("/api/v1/rollouts/Ann/Model/latest/moves")
+                        .is(200)
+                        .json()
+                        .path("items"))
+                .extracting(move ->
+                        move.path("version") + " " + move.path("outcome").asString())
                 .containsExactly("3 failed", "1 good");
     }
 
@@ -211,7 +245,9 @@ class MigrationsTest {
     }
 
     private BsonDocument identity() {
-        return Objects.requireNonNull(store.getCollection("cluster", BsonDocument.class).find(eq("identity")).first());
+        return Objects.requireNonNull(store.getCollection("cluster", BsonDocument.class)
+                .find(eq("identity"))
+                .first());
     }
 
     /** The documents and indexes of each collection. */
@@ -219,7 +255,11 @@ class MigrationsTest {
         Map<String, Set<BsonDocument>> all = new HashMap<>();
         store.listCollectionNames().forEach(name -> {
             var collection = store.getCollection(name, BsonDocument.class);
-            all.put(name, collection.listIndexes(BsonDocument.class).into(collection.find().into(new HashSet<>())));
+            all.put(
+                    name,
+                    collection
+                            .listIndexes(BsonDocument.class)
+                            .into(collection.find().into(new HashSet<>())));
         });
         return all;
     }

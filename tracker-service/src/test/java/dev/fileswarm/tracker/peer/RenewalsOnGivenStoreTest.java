@@ -75,7 +75,9 @@ class RenewalsOnGivenStoreTest {
                 peer.sequence(),
                 peer.credentialUntil(),
                 peer.leavingSince(),
-                peer.extraAddresses(), null, peer.enrollment(),
+                peer.extraAddresses(),
+                null,
+                peer.enrollment(),
                 null,
                 null,
                 null);

@@ -59,7 +59,8 @@ public final class GlobList {
 
     /** Reads the text of an ignore file, which may have comments, blank lines and trailing spaces. Throws as {@link #of}. */
     public static GlobList ofIgnoreFile(String text) {
-        // A byte order mark is left where files were concatenated, and in the texts that releases up to 0.9.0 have stored.
+        // A byte order mark is left where files were concatenated, and in the texts that releases up to 0.9.0 have
+        // stored.
         return of(text.lines()
                 .map(line -> line.startsWith("\ufeff") ? line.substring(1) : line)
                 .map(GlobList::withoutTrailingSpaces)

@@ -12,7 +12,6 @@ import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.peer.PeerInfo;
 import dev.fileswarm.tracker.peer.PeerStore;
 import dev.fileswarm.tracker.peer.Presence;
-import dev.fileswarm.tracker.peer.signing.StandingInvitation;
 import dev.fileswarm.tracker.shared.Cursor;
 import dev.fileswarm.tracker.shared.Page;
 import java.time.Clock;
@@ -31,23 +30,17 @@ import org.springframework.stereotype.Service;
 public class Members {
     private final PeerStore peers;
     private final Bans bans;
-    
+
     private final Presence presence;
     private final Limits limits;
     private final AuditLog audit;
     private final Clock clock;
 
-    Members(
-            PeerStore peers,
-            Bans bans,
-            
-            Presence presence,
-            Limits limits,
-            AuditLog audit,
-            Clock clock) {
+    Members(PeerStore peers, Bans bans, Presence presence, Limits limits, AuditLog audit, Clock clock) {
+
         this.peers = peers;
         this.bans = bans;
-        
+
         this.presence = presence;
         this.limits = limits;
         this.audit = audit;
@@ -94,7 +87,7 @@ public class Members {
 
     private Member describe(PeerDocument peer, Set<String> banned) {
         Enrollment enrollment = peer.enrollment();
-MachineStatus status = Objects.requireNonNullElse(peer.status(), MachineStatus.UNKNOWN);
+        MachineStatus status = Objects.requireNonNullElse(peer.status(), MachineStatus.UNKNOWN);
         PeerInfo info = peer.info(clock.instant());
         return new Member(
                 info,

@@ -36,7 +36,7 @@ class NameReuse {
             if (role.isHeldBy(member))
                 throw refusal(holder, role.description() + ". Restore its key (join with --key FILE)");
         }
-        if ( !invitation.id().equals(holder.enrollment().invitation())) {
+        if (!invitation.id().equals(holder.enrollment().invitation())) {
             throw refusal(holder, "joined by another invitation. Ask the tracker's operator to remove it");
         }
 

@@ -1,13 +1,13 @@
 package dev.fileswarm.tracker.peer.signing;
 
-import java.nio.charset.StandardCharsets;
-import dev.fileswarm.tracker.store.StoreFormat;
 import static org.springframework.data.mongodb.core.query.Criteria.where;
 
 import dev.fileswarm.protocol.signing.JoinSecret;
 import dev.fileswarm.protocol.signing.Payloads;
 import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.tracker.store.BulkInsert;
+import dev.fileswarm.tracker.store.StoreFormat;
+import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
@@ -86,7 +86,7 @@ public class Cluster {
                     new ClusterDocument(
                             ClusterDocument.ID,
                             Text.of(Text.random(ID_BYTES)).getBytes(StandardCharsets.UTF_8),
- StoreFormat.CURRENT,
+                            StoreFormat.CURRENT,
                             keys.getPrivate().getEncoded(),
                             PeerKey.of(keys.getPublic()).toBytes(),
                             Text.random(SECRET_BYTES),

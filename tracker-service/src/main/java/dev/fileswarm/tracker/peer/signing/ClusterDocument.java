@@ -16,7 +16,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
 record ClusterDocument(
         @Id String id,
         byte[] trackerId,
- int format,
+        int format,
         byte[] privateKey,
         byte[] publicKey,
         byte[] challengeSecret,

@@ -20,7 +20,6 @@ public class StandingInvitation {
     private final Invitations invitations;
     private final AuditLog audit;
     private final Clock clock;
-    
 
     StandingInvitation(Cluster cluster, Invitations invitations, AuditLog audit, Clock clock) {
         this.cluster = cluster;
@@ -28,9 +27,9 @@ public class StandingInvitation {
         this.audit = audit;
         this.clock = clock;
         if (invitations.standing().isEmpty()) invitations.createStanding(cluster.joinSecret(), cluster.createdAt());
- }
+    }
 
-/** The newest standing invitation, which may be revoked. */
+    /** The newest standing invitation, which may be revoked. */
     public Invitation current() {
         return invitations.standing().getLast();
     }

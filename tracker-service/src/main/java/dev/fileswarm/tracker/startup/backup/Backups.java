@@ -95,8 +95,8 @@ public final class Backups {
     public String restore(Path file) {
         try (BackupFile backup = BackupFile.open(file)) {
             backup.requireKnownFormat();
- refuseRootInAnothersFolder();
- DataFolder.open(data.path());
+            refuseRootInAnothersFolder();
+            DataFolder.open(data.path());
             try (EmbeddedStore own = uri == null ? EmbeddedStore.openInProcess(data.store()) : null;
                     StoreAccess store =
                             uri == null ? StoreAccess.to(Objects.requireNonNull(own)) : StoreAccess.to(uri)) {

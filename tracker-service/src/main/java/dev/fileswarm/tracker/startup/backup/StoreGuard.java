@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.startup.backup;
 
-import dev.fileswarm.tracker.store.StoreFormat;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.backup.BackupFile;
 import dev.fileswarm.tracker.backup.BackupFolder;
@@ -12,6 +11,7 @@ import dev.fileswarm.tracker.startup.failure.StartFailures;
 import dev.fileswarm.tracker.startup.mongo.StoreAccess;
 import dev.fileswarm.tracker.startup.options.BackupPlan;
 import dev.fileswarm.tracker.startup.options.TrackerOptions;
+import dev.fileswarm.tracker.store.StoreFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +42,9 @@ public final class StoreGuard {
     public void check() {
         try {
             StoreIdentity identity = StoreIdentity.read(store.database());
- StoreFormat.requireKnown(identity.format(), store.label());
- Optional<String> choice = plan.isPresent() ? unusedChoice(plan.get()) : Optional.empty();
-            
+            StoreFormat.requireKnown(identity.format(), store.label());
+            Optional<String> choice = plan.isPresent() ? unusedChoice(plan.get()) : Optional.empty();
+
             if (identity.cluster().isPresent()) {
                 if (choice.isPresent()) LOG.warn("--recover has no effect, because {} is not empty.", store.label());
             } else if (choice.isPresent() && !choice.get().equals(BackupPlan.AFRESH)) {
@@ -104,7 +104,7 @@ public final class StoreGuard {
                                 .formatted(choice, folder.path())));
         try (BackupFile backup = BackupFile.open(file)) {
             backup.requireKnownFormat();
- String result = backups.restore(backup, store);
+            String result = backups.restore(backup, store);
             LOG.warn("The tracker has {}.", result);
         }
     }

@@ -1,9 +1,9 @@
 package dev.fileswarm.tracker.startup.failure;
 
-import dev.fileswarm.tracker.store.StoreFormat;
 import com.mongodb.MongoException;
 import dev.fileswarm.tracker.backup.BackupException;
 import dev.fileswarm.tracker.embedded.EmbeddedStoreException;
+import dev.fileswarm.tracker.store.StoreFormat;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -35,9 +35,9 @@ public final class StartFailures {
                     return StartFailure.failed(firstLine(refused));
                 }
                 case StoreFormat.TooNew refused -> {
- return StartFailure.failed(firstLine(refused));
- }
- case MongoException store -> {
+                    return StartFailure.failed(firstLine(refused));
+                }
+                case MongoException store -> {
                     return StartFailure.failed("cannot set up the database: " + firstLine(store));
                 }
                 default -> {}

@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.peer.member;
 
-import dev.fileswarm.tracker.peer.Enrollment;
 import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestTracker;
+import dev.fileswarm.tracker.peer.Enrollment;
 import dev.fileswarm.tracker.peer.PeerDocument;
 import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.peer.PeerStore;
@@ -333,7 +333,19 @@ class PeerTimesTest {
                 true,
                 0,
                 0,
-                null, null, null, null, null, null, null, null, null, new Enrollment(null, false, null, null, null), null, null, null);
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                new Enrollment(null, false, null, null, null),
+                null,
+                null,
+                null);
     }
 
     private static PeerDocument stored(String name) {

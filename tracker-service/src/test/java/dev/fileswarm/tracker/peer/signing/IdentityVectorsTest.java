@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.peer.signing;
 
-import dev.fileswarm.tracker.store.StoreFormat;
 import static dev.fileswarm.tracker.SignatureVectors.MEMBER;
 import static dev.fileswarm.tracker.SignatureVectors.TRACKER_ID;
 import static dev.fileswarm.tracker.SignatureVectors.at;
@@ -16,6 +15,7 @@ import dev.fileswarm.protocol.signing.Purpose;
 import dev.fileswarm.protocol.signing.Scope;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.embedded.EmbeddedStore;
+import dev.fileswarm.tracker.store.StoreFormat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -53,7 +53,8 @@ class IdentityVectorsTest {
             MongoTemplate mongo = new MongoTemplate(client, "fileswarm");
             mongo.insert(new ClusterDocument(
                     ClusterDocument.ID,
-                    TRACKER_ID.getBytes(StandardCharsets.UTF_8), StoreFormat.CURRENT,
+                    TRACKER_ID.getBytes(StandardCharsets.UTF_8),
+                    StoreFormat.CURRENT,
                     privateKey,
                     bytes("/cluster/publicKey"),
                     new byte[0],

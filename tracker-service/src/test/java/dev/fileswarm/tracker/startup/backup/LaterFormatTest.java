@@ -28,7 +28,10 @@ class LaterFormatTest extends BackupFixture {
 
     @Test
     void a_store_of_a_later_format_is_neither_started_on_nor_backed_up() throws IOException {
-        inStore("old", store -> store.getCollection("cluster").updateOne(Filters.eq("identity"), Updates.set("format", LATER)));
+        inStore(
+                "old",
+                store ->
+                        store.getCollection("cluster").updateOne(Filters.eq("identity"), Updates.set("format", LATER)));
 
         assertRefusedWithoutChanges(() -> open("old"), "the embedded store");
         assertRefusedWithoutChanges(() -> backups("old").take(file, NOW), "the store");
@@ -41,12 +44,15 @@ class LaterFormatTest extends BackupFixture {
         assertRefusedWithoutChanges(() -> backups("new").restore(file), file.toString());
         assertThatThrownBy(() -> open("new", "--backup-dir", folder.toString(), "--recover", "latest"))
                 .isInstanceOf(StoreFormat.TooNew.class);
-        inStore("new", store -> assertThat(store.getCollection("cluster").find()).isEmpty());
+        inStore(
+                "new",
+                store -> assertThat(store.getCollection("cluster").find()).isEmpty());
     }
 
     /** Today's tracker writes no such file, so this follows docs/internals/tracker.md. */
     private void writeLaterBackup() throws IOException {
-        var identity = RawBsonDocument.parse("{_id: 'identity', trackerId: 'one', format: " + LATER + "}").getByteBuffer();
+        var identity = RawBsonDocument.parse("{_id: 'identity', trackerId: 'one', format: " + LATER + "}")
+                .getByteBuffer();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write((TrackerFile.BACKUP_MAGIC + "\1").getBytes(StandardCharsets.US_ASCII));
         try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(bytes))) {
