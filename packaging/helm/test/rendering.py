@@ -127,6 +127,13 @@ class RenderingTest(unittest.TestCase):
         moved = installed.upgraded(tracker={"mongodb": mongodb, "backup": {"enabled": True, "recover": "latest"}})
         self.assertEqual(moved.one("tracker", "Deployment")["spec"]["strategy"], {"type": "Recreate"})
 
+    def test_trackers_of_two_releases_never_share_a_database(self) -> None:
+        tracker = {"mongodb": {"existingSecret": "database"}}
+        installed = Rendered(tracker=tracker)
+        for image, strategy in ({}, "RollingUpdate"), ({"tag": "next"}, "Recreate"):
+            deployment = installed.upgraded(tracker=tracker, image=image).one("tracker", "Deployment")
+            self.assertEqual(deployment["spec"]["strategy"]["type"], strategy)
+
     def test_the_store_and_the_secrets_outlive_the_release(self) -> None:
         for kept in self.chart.one("secrets", "Secret"), self.chart.one("tracker", "PersistentVolumeClaim"):
             self.assertEqual(kept["metadata"]["annotations"], {"helm.sh/resource-policy": "keep"})
