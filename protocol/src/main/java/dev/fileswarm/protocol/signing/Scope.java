@@ -51,7 +51,7 @@ public record Scope(String id) {
         return !isPrivate() || equals(other);
     }
 
-    /** Keeps the files of this scope apart from those of other scopes, and from the names that earlier releases open. */
+    /** Keeps the files of this scope apart from those of other scopes. */
     public String suffix() {
         return isPrivate() ? "@" + id : "";
     }

@@ -50,8 +50,7 @@ public enum ErrorCode {
     AGENT_ENDED(Kind.FAILED, "The agent exited before it answered"),
     HOME_IN_USE(Kind.FAILED, "Another agent has the home, on this host or another"),
     HOME_TOO_NEW(Kind.FAILED, "A later release has written the home"),
-    OTHER_VERSION(
-            Kind.FAILED, "The running agent is of [another release](../guides/upgrading.md#2-upgrade-the-agents)"),
+    OTHER_VERSION(Kind.FAILED, "The running agent is of [another release](../guides/upgrading.md)"),
     AGENT_NOT_STARTED(Kind.FAILED, "The agent could not be started"),
     AGENT_NOT_STOPPED(Kind.FAILED, "The agent could not be stopped"),
     NO_AGENT(Kind.FAILED, "The command needs a running agent"),
