@@ -31,6 +31,7 @@ public final class BackupWriter implements AutoCloseable {
     private final FileChannel channel;
     private DataOutputStream out;
     private Optional<String> cluster = Optional.empty();
+    private int format;
 
     public BackupWriter(Path folder) throws IOException {
         partial = Files.createTempFile(
@@ -63,7 +64,7 @@ public final class BackupWriter implements AutoCloseable {
         // Each tracker admits its operator token when it starts, so a restore could only revive a replaced one.
         if (collection.equals("tokens") && !document.isString("peer")) return;
         if (StoreIdentity.isIdentity(collection, document)) {
-            StoreFormat.requireKnown(StoreFormat.of(document), "the store");
+            format = StoreFormat.of(document);
             cluster = StoreIdentity.of(document).cluster();
         }
         add(new Entry(Entry.DOCUMENT, collection, document.getByteBuffer().asNIO()));
@@ -80,6 +81,7 @@ public final class BackupWriter implements AutoCloseable {
 
     /** Completes the file. It may replace an earlier backup of the same cluster or an empty file, but nothing else. */
     public void commit(Path target, Instant takenAt) throws IOException {
+        StoreFormat.requireKnown(format, "the store");
         if (Files.exists(target)) requireReplaceable(target);
         add(new Entry(Entry.END, takenAt.truncatedTo(ChronoUnit.SECONDS).toString(), ByteBuffer.allocate(0)));
         out.close();

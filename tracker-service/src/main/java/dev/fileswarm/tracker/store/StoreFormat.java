@@ -19,7 +19,7 @@ public final class StoreFormat {
         return identity.getNumber(FIELD, new BsonInt32(0)).intValue();
     }
 
-    /** @param source names the store or the backup in the message */
+    /** Fails for the format of a later release. The message names the store or the backup as {@code source}. */
     public static void requireKnown(int format, String source) {
         if (format > CURRENT)
             throw new TooNew(

@@ -14,12 +14,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.junit.jupiter.api.Test;
 
@@ -69,19 +73,35 @@ class LaterFormatTest extends BackupFixture {
 
     private void assertRefusedWithoutChanges(ThrowingCallable action, String source) throws IOException {
         Map<Path, Integer> before = files();
+        List<Document> documents = documents();
         assertThatThrownBy(action)
                 .extracting(failure -> StartFailures.of(failure).getMessage())
                 .asString()
                 .startsWith(source + " has format " + LATER)
                 .endsWith("upgrade the tracker");
         assertThat(files()).isEqualTo(before);
+        assertThat(documents()).isEqualTo(documents);
     }
 
+    private List<Document> documents() throws IOException {
+        List<Document> documents = new ArrayList<>();
+        inStore("old", store -> {
+            for (String name : store.listCollectionNames().into(new TreeSet<>()))
+                store.getCollection(name).find().into(documents);
+        });
+        return documents;
+    }
+
+    /** Opening a store appends an empty frame to its journal, so {@link #documents} stands for that file. */
     private Map<Path, Integer> files() throws IOException {
         Map<Path, Integer> hashes = new HashMap<>();
         try (Stream<Path> paths = Files.walk(folder)) {
             for (Path path : paths.toList())
-                hashes.put(path, Files.isDirectory(path) ? 0 : Arrays.hashCode(Files.readAllBytes(path)));
+                hashes.put(
+                        path,
+                        Files.isDirectory(path) || path.endsWith("store.journal")
+                                ? 0
+                                : Arrays.hashCode(Files.readAllBytes(path)));
         }
         return hashes;
     }
