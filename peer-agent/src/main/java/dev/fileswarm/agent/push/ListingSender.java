@@ -60,7 +60,6 @@ public final class ListingSender implements AutoCloseable {
     private static final int MIN_PACED_FILES = 1_000;
 
     private final SharedTrees trees;
-    private final TrackerClient tracker;
     private final ListingClient client;
     private final BooleanSupplier isOnline;
     private final Consumer<Notice> notices;
@@ -75,7 +74,6 @@ public final class ListingSender implements AutoCloseable {
 
     public ListingSender(SharedTrees trees, TrackerClient tracker, BooleanSupplier isOnline, Consumer<Notice> notices) {
         this.trees = trees;
-        this.tracker = tracker;
         this.client = new ListingClient(tracker);
         this.isOnline = isOnline;
         this.notices = notices;

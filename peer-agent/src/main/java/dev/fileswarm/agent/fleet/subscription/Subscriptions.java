@@ -52,7 +52,6 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
     private static final Duration LEASE_INTERVAL = Duration.ofMillis(500);
 
     private final Path home;
-    private final TrackerClient tracker;
     private final VersionLookup lookup;
     private final KnownFolders known;
     private final Buckets buckets;
@@ -91,7 +90,6 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
             Consumer<Advice> notices)
             throws AgentException, IOException {
         this.home = home;
-        this.tracker = tracker;
         this.lookup = artifacts.lookup();
         this.list = SubscriptionList.load(home, configured);
         this.buckets = trees.buckets();

@@ -120,7 +120,7 @@ class FullHomeTest {
             var ran = alice.run("list");
 
             assertThat(ran.status()).as(ran.err()).isZero();
-            assertThat(ran.out()).isEqualTo("no files are offered by anybody online\n");
+            assertThat(ran.out()).isEqualTo("no online machine offers any files\n");
             assertThat(ran.err()).contains("cannot save the list", alice.home() + "/", "read-only");
         }
     }
