@@ -129,7 +129,7 @@ final class MemberListing extends AdminAction {
         long outdated = machines.stream().filter(Machine::outdated).count();
         if (outdated > 0)
             output().note(Count.of(outdated, "agent")
-                    + " older than the tracker; upgrade with the install line or the package");
+                    + " older than the tracker; install the new release there, and restart the agent");
         if (filter.equals(Map.of("banned", true, "vanished", true)) && groups.isEmpty())
             noteFormerMembers(operator, machines);
         output().result(Map.of("count", machines.size(), "outdated", outdated));

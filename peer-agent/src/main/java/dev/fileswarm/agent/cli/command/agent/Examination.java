@@ -224,7 +224,7 @@ final class Examination {
 
     private Finding clock(TrackerInfo tracker) {
         if (tracker == null || tracker.serverTime() == null) {
-            return Finding.fine("clock", "not checked: the tracker is unreachable");
+            return Finding.fine("clock", "not checked: that needs a working tracker");
         }
         Duration off = Duration.between(tracker.serverTime(), Instant.now());
         if (off.abs().compareTo(CLOCK_TOLERANCE) <= 0) {
@@ -246,7 +246,7 @@ final class Examination {
                     "a name is needed to share and download",
                     FirstSteps.howToGetName(invocation));
         }
-        if (tracker == null) return Finding.fine("credential", "not checked: the tracker is unreachable");
+        if (tracker == null) return Finding.fine("credential", "not checked: that needs a working tracker");
         PeerInfo self;
         try {
             self = invocation.member().write(asked -> asked.peer(name.get()));
