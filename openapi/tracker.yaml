@@ -36,6 +36,7 @@ info:
     - 431 `headers-too-large`: Request headers too large
     - 500 `internal`: Internal error
     - 503 `store-unavailable`: Store unavailable
+    - 503 `agent-too-old`: Agent too old
 
     </details>
   license:
@@ -59,6 +60,7 @@ info:
   - headers-too-large
   - internal
   - store-unavailable
+  - agent-too-old
 servers:
 - description: This tracker
   url: /
@@ -171,16 +173,13 @@ paths:
           content:
             application/problem+json:
               examples:
-                agent-too-old:
-                  $ref: "#/components/examples/agent-too-old"
                 no-key:
                   $ref: "#/components/examples/no-key"
                 not-allowed:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `agent-too-old`: Agent too old.\
-            \ `no-key`: Key required."
+          description: "`not-allowed`: Not allowed. `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -266,11 +265,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Announce the chunks you hold
       tags:
       - swarm
@@ -416,11 +418,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -595,11 +600,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Report the versions in your archive
       tags:
       - rollouts
@@ -753,11 +761,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -900,11 +911,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Remove an artifact with all its versions
       tags:
       - artifacts
@@ -1045,11 +1059,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -1201,11 +1218,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Get a grant to download a private artifact
       tags:
       - artifacts
@@ -1354,11 +1374,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Confirm the readers after a restore
       tags:
       - artifacts
@@ -1501,11 +1524,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -1685,11 +1711,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Replace the readers of an artifact
       tags:
       - artifacts
@@ -1845,11 +1874,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Remove a reader
       tags:
       - artifacts
@@ -2001,11 +2033,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Add a reader
       tags:
       - artifacts
@@ -2150,11 +2185,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -2317,11 +2355,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -2480,11 +2521,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Remove a tag
       tags:
       - artifacts
@@ -2638,11 +2682,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -2852,11 +2899,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Create or move a tag
       tags:
       - artifacts
@@ -3016,11 +3066,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -3235,11 +3288,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Publish a version and move a tag to it
       tags:
       - artifacts
@@ -3411,11 +3467,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Remove a version
       tags:
       - artifacts
@@ -3579,11 +3638,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -3731,11 +3793,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -3932,11 +3997,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Replace the list of an artifact's writers
       tags:
       - artifacts
@@ -4089,11 +4157,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Enable a disabled writer
       tags:
       - artifacts
@@ -4246,11 +4317,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Disable a writer
       tags:
       - artifacts
@@ -4385,11 +4459,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: List your assignments
       tags:
       - rollouts
@@ -4535,11 +4612,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Read the audit log
       tags:
       - operator
@@ -4656,11 +4736,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: List banned names
       tags:
       - operator
@@ -4775,11 +4858,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Lift a ban
       tags:
       - operator
@@ -4895,11 +4981,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Ban a name and its key
       tags:
       - operator
@@ -5032,11 +5121,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: List the peers that you have blocked
       tags:
       - blocks
@@ -5161,11 +5253,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Unblock a peer
       tags:
       - blocks
@@ -5312,11 +5407,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Block a peer
       tags:
       - blocks
@@ -5484,11 +5582,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Broadcast a message to all online peers
       tags:
       - messages
@@ -5747,11 +5848,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -5872,11 +5976,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -6023,11 +6130,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Join the downloaders of a content
       tags:
       - swarm
@@ -6173,11 +6283,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -6349,11 +6462,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Join your site's downloaders of a content
       tags:
       - swarm
@@ -6541,11 +6657,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Stream events (server-sent events)
       tags:
       - events
@@ -6720,11 +6839,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Request an introduction to an online peer
       tags:
       - introductions
@@ -6854,11 +6976,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: List invitations
       tags:
       - operator
@@ -7008,11 +7133,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Create an invitation
       tags:
       - operator
@@ -7137,11 +7265,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Revoke an invitation
       tags:
       - operator
@@ -7320,11 +7451,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Send the listing of a version
       tags:
       - paths
@@ -7502,11 +7636,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: List members
       tags:
       - operator
@@ -7635,11 +7772,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Get a member's details
       tags:
       - operator
@@ -7773,11 +7913,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Remove a member from a group
       tags:
       - operator
@@ -7910,11 +8053,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Add a member to a group
       tags:
       - operator
@@ -8049,11 +8195,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: List your messages
       tags:
       - messages
@@ -8245,11 +8394,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Send a direct message
       tags:
       - messages
@@ -8399,11 +8551,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Acknowledge messages
       tags:
       - messages
@@ -8553,11 +8708,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -8718,11 +8876,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Publish records as a mirror
       tags:
       - mirrors
@@ -8853,11 +9014,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: List the listings that you could send
       tags:
       - paths
@@ -9010,11 +9174,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Withdraw an offer
       tags:
       - offers
@@ -9208,11 +9375,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -9373,11 +9543,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Offer files
       tags:
       - offers
@@ -9475,11 +9648,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -9662,11 +9838,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Search the files in pushed folders
       tags:
       - paths
@@ -9841,11 +10020,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: List one level of a pushed folder
       tags:
       - paths
@@ -9978,11 +10160,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -10070,8 +10255,6 @@ paths:
           content:
             application/problem+json:
               examples:
-                agent-too-old:
-                  $ref: "#/components/examples/agent-too-old"
                 bad-signature:
                   $ref: "#/components/examples/bad-signature"
                 banned:
@@ -10091,8 +10274,7 @@ paths:
           description: "`bad-signature`: Invalid signature. `join-secret-required`:\
             \ Join secret required. `join-secret-wrong`: Wrong join secret. `invitation-expired`:\
             \ Invitation expired. `invitation-used-up`: Invitation used up. `invitation-revoked`:\
-            \ Invitation revoked. `banned`: Name banned. `agent-too-old`: Agent too\
-            \ old."
+            \ Invitation revoked. `banned`: Name banned."
         "406":
           content:
             application/problem+json:
@@ -10184,11 +10366,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -10318,11 +10503,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Deregister a name
       tags:
       - peers
@@ -10440,11 +10628,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -10621,11 +10812,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Change your ports and host
       tags:
       - peers
@@ -10791,11 +10985,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Advertise more of your IP addresses
       tags:
       - peers
@@ -10960,11 +11157,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: "Report your local addresses, and test your port"
       tags:
       - peers
@@ -11037,13 +11237,11 @@ paths:
           content:
             application/problem+json:
               examples:
-                agent-too-old:
-                  $ref: "#/components/examples/agent-too-old"
                 not-allowed:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `agent-too-old`: Agent too old."
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -11129,11 +11327,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Renew your lease
       tags:
       - peers
@@ -11292,11 +11493,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Report your site and free disk space
       tags:
       - peers
@@ -11415,11 +11619,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -11748,11 +11955,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -11911,11 +12121,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -12075,11 +12288,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -12249,11 +12465,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Promote a paused or soaking rollout
       tags:
       - rollouts
@@ -12412,11 +12631,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Retry a rollout
       tags:
       - rollouts
@@ -12595,11 +12817,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -12665,8 +12890,6 @@ paths:
           content:
             application/problem+json:
               examples:
-                agent-too-old:
-                  $ref: "#/components/examples/agent-too-old"
                 bad-signature:
                   $ref: "#/components/examples/bad-signature"
                 banned:
@@ -12676,7 +12899,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: "`bad-signature`: Invalid signature. `banned`: Name banned.\
-            \ `agent-too-old`: Agent too old. `no-key`: Key required."
+            \ `no-key`: Key required."
         "404":
           content:
             application/problem+json:
@@ -12762,11 +12985,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security: []
       summary: Sign in with a registered key
       tags:
@@ -12869,11 +13095,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Sign out
       tags:
       - sessions
@@ -12987,11 +13216,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Read how much of your quotas you use
       tags:
       - sessions
@@ -13143,11 +13375,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Prove a writer key
       tags:
       - artifacts
@@ -13252,11 +13487,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Replace the tracker's own join link
       tags:
       - operator
@@ -13321,13 +13559,11 @@ paths:
           content:
             application/problem+json:
               examples:
-                agent-too-old:
-                  $ref: "#/components/examples/agent-too-old"
                 not-allowed:
                   $ref: "#/components/examples/not-allowed"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`not-allowed`: Not allowed. `agent-too-old`: Agent too old."
+          description: "`not-allowed`: Not allowed."
         "404":
           content:
             application/problem+json:
@@ -13413,11 +13649,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Report your state in rollouts
       tags:
       - rollouts
@@ -13578,11 +13817,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       security:
       - token: []
       - {}
@@ -13742,11 +13984,14 @@ paths:
           content:
             application/problem+json:
               examples:
+                agent-too-old:
+                  $ref: "#/components/examples/agent-too-old"
                 store-unavailable:
                   $ref: "#/components/examples/store-unavailable"
               schema:
                 $ref: "#/components/schemas/Problem"
-          description: "`store-unavailable`: Store unavailable."
+          description: "`agent-too-old`: Agent too old. `store-unavailable`: Store\
+            \ unavailable."
       summary: Replace your subscriptions
       tags:
       - rollouts
@@ -13993,7 +14238,7 @@ components:
         code: agent-too-old
         detail: "What happened, why, and what to try."
         instance: /api/v1/...
-        status: 403
+        status: 503
         title: Agent too old
         type: urn:fileswarm:problem:agent-too-old
     already-blocked:

@@ -83,7 +83,7 @@ class ReleasedFleetTest {
 
     @Test
     void a_former_reader_is_refused_and_its_name_can_be_taken_over() {
-        assertIsNoReader(member("kim"));
+        assertIsNoReader(upgradedMember("kim"));
         Sweeps.runFor(Peers.LEASE.plusSeconds(1), tracker); // a tracker that has just started frees no name
 
         invitation("reusable").redeem("kim").is(201);
@@ -94,13 +94,16 @@ class ReleasedFleetTest {
         String epoch = member("hana").get(SECRET + "/readers").is(200).text("epoch");
         for (String reader : List.of("jill", "ivan")) {
             member(reader).get(SECRET + "/versions/1").is(200);
-            String grant = member(reader).post(SECRET + "/grants", null).is(200).text("grant");
+            String grant = upgradedMember(reader)
+                    .post(SECRET + "/grants", null)
+                    .is(200)
+                    .text("grant");
             byte[] payload = Base64.getUrlDecoder().decode(grant.substring(0, grant.indexOf('.')));
             assertThat(new String(payload, StandardCharsets.UTF_8).lines())
                     .element(3)
                     .isEqualTo(epoch);
         }
-        assertIsNoReader(member("finn"));
+        assertIsNoReader(upgradedMember("finn"));
     }
 
     @Test
@@ -128,7 +131,7 @@ class ReleasedFleetTest {
         Api jill = signInAfterUpgrade("jill");
         assertThat(items(jill, "/api/v1/assignments", "phase", "maySwitch")).containsExactly("paused false");
 
-        member("hana").post(rollout.path() + "/promote", null).is(200);
+        upgradedMember("hana").post(rollout.path() + "/promote", null).is(200);
 
         assertThat(items(jill, "/api/v1/assignments", "phase", "maySwitch")).containsExactly("rolling true");
         TestRollout.send(jill, List.of(rollout.item("live", "liveVersion", 3))).is(204);
@@ -142,7 +145,7 @@ class ReleasedFleetTest {
     @Test
     void a_mirror_record_is_replaced_only_by_a_newer_one() {
         String revisions = "/api/v1/mirror-records?kind=revision";
-        Api hana = member("hana");
+        Api hana = upgradedMember("hana");
         ObjectNode record = (ObjectNode) hana.get(revisions).is(200).json().requiredAt("/items/0");
         String releasedCommit = record.required("value").asString();
         long time = record.required("time").asLong();
@@ -175,7 +178,9 @@ class ReleasedFleetTest {
     /** The member's recorded session is refused until it has signed in with its stored key and a newer version. */
     private Api signInAfterUpgrade(String name) throws GeneralSecurityException {
         String heartbeat = "/api/v1/peers/" + name + "/heartbeat";
-        member(name).post(heartbeat, Api.body()).isProblem(403, "agent-too-old");
+        // Another test may have marked the member as upgraded.
+        TestPeer.unregistered(tracker.api(), name).recordVersion(tracker, "0.9.0");
+        member(name).post(heartbeat, Api.body()).isProblem(503, "agent-too-old");
         TestPeer peer = TestPeer.withKeys(tracker.api(), name, release.keys(name + "/home/key"));
         Map<String, Object> request =
                 peer.signIn("sign-in", peer.challenge("sign-in").is(201), 0, 0);
@@ -184,6 +189,12 @@ class ReleasedFleetTest {
                 .as(tracker.api().post("/api/v1/sessions", request).is(201).text("token"));
         upgraded.post(heartbeat, Api.body()).is(200);
         return upgraded;
+    }
+
+    /** Keeps the recorded session, and replaces only the version that makes the tracker refuse its writes. */
+    private Api upgradedMember(String name) {
+        TestPeer.unregistered(tracker.api(), name).recordVersion(tracker, OLDEST);
+        return member(name);
     }
 
     /** Uses the token in the member's recorded home. */

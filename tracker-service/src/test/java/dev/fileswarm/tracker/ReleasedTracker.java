@@ -153,7 +153,7 @@ public enum ReleasedTracker {
     private static void markAsUpgraded(TestTracker tracker, JsonNode exchange) {
         if (!(exchange.get("response") instanceof ObjectNode response && response.has("agentVersion"))) return;
         if (exchange.required("path").asString().endsWith("/heartbeat")) {
-            send(tracker, exchange).isProblem(403, "agent-too-old");
+            send(tracker, exchange).isProblem(503, "agent-too-old");
             TestPeer.unregistered(tracker.api(), exchange.required("caller").asString())
                     .recordVersion(tracker, OLDEST);
         }

@@ -521,7 +521,7 @@ public final class FakeTracker implements AutoCloseable {
 
     private void prove(String purpose, Map<String, Object> body, String key) {
         String name = (String) body.get("name");
-        if (needsLaterAgents) throw new Refusal(403, "agent-too-old");
+        if (needsLaterAgents) throw new Refusal(503, "agent-too-old");
         if (banned.contains(name)) throw new Refusal(403, "banned");
         if (!(purpose + " " + name).equals(nonces.remove((String) body.get("nonce")))) {
             throw new Refusal(400, "challenge-used");
@@ -663,7 +663,7 @@ public final class FakeTracker implements AutoCloseable {
     }
 
     private Object lease(FakePeer peer) {
-        if (needsLaterAgents) throw new Refusal(403, "agent-too-old");
+        if (needsLaterAgents) throw new Refusal(503, "agent-too-old");
         peer.online = true;
         Map<String, Object> lease = new LinkedHashMap<>(Map.of(
                 "leaseUntil",

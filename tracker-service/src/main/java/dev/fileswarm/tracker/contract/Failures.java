@@ -42,7 +42,8 @@ class Failures implements GlobalOperationCustomizer {
             ErrorCode.TOO_MANY,
             ErrorCode.STORE_UNAVAILABLE,
             ErrorCode.INTERNAL);
-    private static final List<ErrorCode> OF_TOKEN = List.of(ErrorCode.NOT_SIGNED_IN, ErrorCode.TOKEN_EXPIRED);
+    private static final List<ErrorCode> OF_TOKEN =
+            List.of(ErrorCode.NOT_SIGNED_IN, ErrorCode.TOKEN_EXPIRED, ErrorCode.AGENT_TOO_OLD);
     private static final List<ErrorCode> OF_INPUT = List.of(
             ErrorCode.VALIDATION_FAILED, ErrorCode.UNKNOWN_FIELD, ErrorCode.TOO_SLOW, ErrorCode.UNSUPPORTED_MEDIA_TYPE);
 

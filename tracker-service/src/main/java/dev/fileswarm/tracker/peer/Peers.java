@@ -145,9 +145,8 @@ public class Peers {
                             .formatted(name, agentVersion, Releases.OLDEST));
     }
 
-    /** Fails if the caller last signed in with an old agent. Its session has then outlived an upgrade of the tracker. */
-    public void refuseOldAgent(Caller caller) {
-        PeerName name = nameOf(caller);
+    /** Fails if the member last signed in with an old agent. Its session has then outlived an upgrade of the tracker. */
+    public void refuseOldAgent(PeerName name) {
         peers.recall(name)
                 .filter(peer -> Releases.isTooOld(peer.agentVersion()))
                 // The upgraded agent may have signed in at another tracker a moment ago.

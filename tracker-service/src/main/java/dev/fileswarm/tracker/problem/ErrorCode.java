@@ -28,7 +28,8 @@ public enum ErrorCode {
     INVITATION_USED_UP(HttpStatus.FORBIDDEN, "Invitation used up"),
     INVITATION_REVOKED(HttpStatus.FORBIDDEN, "Invitation revoked"),
     BANNED(HttpStatus.FORBIDDEN, "Name banned"),
-    AGENT_TOO_OLD(HttpStatus.FORBIDDEN, "Agent too old"),
+    /** To an agent, 403 would mean that it has lost its access. After a 503 it keeps its session, and waits. */
+    AGENT_TOO_OLD(HttpStatus.SERVICE_UNAVAILABLE, "Agent too old"),
     NO_KEY(HttpStatus.FORBIDDEN, "Key required"),
     BLOCKED(HttpStatus.FORBIDDEN, "Blocked by the recipient"),
     UNKNOWN_PEER(HttpStatus.NOT_FOUND, "Peer not found"),

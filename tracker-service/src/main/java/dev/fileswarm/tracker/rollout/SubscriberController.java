@@ -103,11 +103,10 @@ class SubscriberController {
             description =
                     "Each item replaces your last report about its tag. Items about tags that do not exist, or that you"
                             + " do not subscribe to, are ignored. Send one request at a time.")
-    @Fails({ErrorCode.NAME_INVALID, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER, ErrorCode.AGENT_TOO_OLD})
+    @Fails({ErrorCode.NAME_INVALID, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER})
     @PostMapping("/subscriber-reports")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void report(@Valid @RequestBody ReportsRequest request, Caller caller) {
-        peers.refuseOldAgent(caller); // a report of `live` counts even without a lease
         reports.accept(peers.recallMembership(caller), request.reports());
     }
 }

@@ -137,13 +137,15 @@ class SecurityConfiguration {
 
     private static AuthenticationManagerResolver<HttpServletRequest> managers(TokenIntrospector tokens) {
         AuthenticationManager usual = manager(tokens);
+        AuthenticationManager writing = manager(tokens::introspectForWriting);
         AuthenticationManager ending = manager(tokens::introspectForEnding);
         AuthenticationManager registering = token -> strangerUnlessValid(usual, token);
         return request -> {
             if (REGISTERS.matches(request)) return registering;
             String owner = REVIEWS.matcher(request).getVariables().get("owner");
             if (owner != null) return manager(token -> tokens.introspectForReview(token, owner));
-            return ENDS_ITS_TOKEN.matches(request) ? ending : usual;
+            if (ENDS_ITS_TOKEN.matches(request)) return ending;
+            return HttpMethod.GET.matches(request.getMethod()) ? usual : writing;
         };
     }
 

@@ -51,17 +51,10 @@ class AnnouncementController {
             description = "Also counts as a heartbeat, and has the same response. For each content, the"
                     + " announcement with the highest (epoch, sequence) wins, so retries are safe. Requires a"
                     + " key (`no-key`).")
-    @Fails({
-        ErrorCode.BAD_CONTENT_ID,
-        ErrorCode.NO_KEY,
-        ErrorCode.NOT_ALLOWED,
-        ErrorCode.UNKNOWN_PEER,
-        ErrorCode.AGENT_TOO_OLD
-    })
+    @Fails({ErrorCode.BAD_CONTENT_ID, ErrorCode.NO_KEY, ErrorCode.NOT_ALLOWED, ErrorCode.UNKNOWN_PEER})
     @PostMapping
     HeartbeatAnswer announce(
             @Valid @RequestBody AnnouncementRequest request, Caller caller, CallerHost host, CallerSession session) {
-        peers.refuseOldAgent(caller);
         Announcer peer = peers.announcer(caller);
         Collection<Announcement> parsed = request.parsed();
         Stamp stamp = new Stamp(Membership.of(peer.info()), request.epoch(), request.sequence());

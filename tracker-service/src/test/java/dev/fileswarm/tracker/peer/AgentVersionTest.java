@@ -53,7 +53,7 @@ class AgentVersionTest {
     @Test
     void an_old_agent_cannot_sign_in_and_is_told_what_to_upgrade() {
         assertThat(api.get("/api/v1/tracker").text("minVersion")).isEqualTo(Releases.OLDEST);
-        assertThat(signIn("0.9.0").isProblem(403, "agent-too-old").text("detail"))
+        assertThat(signIn("0.9.0").isProblem(503, "agent-too-old").text("detail"))
                 .contains("'" + ann.name() + "'", "0.9.0", Releases.OLDEST, "Upgrade Fileswarm on that machine");
         assertThat(heartbeat().json().get("agentVersion").asString()).isEmpty();
     }
@@ -66,7 +66,7 @@ class AgentVersionTest {
         request.put("joinSecret", invitation.secret());
         request.put("agentVersion", "0.9.0");
 
-        api.post("/api/v1/peers", request).isProblem(403, "agent-too-old");
+        api.post("/api/v1/peers", request).isProblem(503, "agent-too-old");
 
         api.get("/api/v1/peers/" + ben.name()).isProblem(404, "unknown-peer");
         request.put("agentVersion", Releases.OLDEST);
@@ -74,7 +74,7 @@ class AgentVersionTest {
     }
 
     @Test
-    void the_session_of_an_old_agent_renews_no_lease_and_reports_nothing_until_the_upgraded_one_signs_in() {
+    void the_session_of_an_old_agent_reads_but_changes_nothing_until_the_upgraded_one_signs_in() {
         try (TestTracker tracker = TestTracker.borrow()) {
             TestPeer web = TestPeer.registered(tracker.api(), "web");
             web.recordVersion(tracker, "0.9.0");
@@ -83,10 +83,13 @@ class AgentVersionTest {
                     "/api/v1/peers/web/heartbeat", Map.of(),
                     "/api/v1/announcements",
                             Map.of("epoch", 1, "sequence", 1, "full", true, "announcements", List.of()),
+                    "/api/v1/artifacts/web/site/versions", Map.of(),
+                    "/api/v1/offers", Map.of(),
                     "/api/v1/subscriber-reports", Map.of("items", List.of()));
 
-            requests.forEach((path, body) -> web.api().post(path, body).isProblem(403, "agent-too-old"));
-            assertThat(tracker.api().get("/api/v1/peers/web").text("online")).isEqualTo("false");
+            requests.forEach((path, body) -> web.api().post(path, body).isProblem(503, "agent-too-old"));
+            assertThat(web.api().get("/api/v1/peers/web").is(200).text("online"))
+                    .isEqualTo("false");
 
             web.registerAsVersion(Releases.OLDEST).is(200);
             assertThat(tracker.api().get("/api/v1/peers/web").text("online")).isEqualTo("true");

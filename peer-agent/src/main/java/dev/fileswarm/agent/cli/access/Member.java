@@ -53,7 +53,8 @@ public final class Member {
         try {
             return call.make(invocation.tracker());
         } catch (TrackerProblemException e) {
-            if (!e.isTokenEnded()) throw e;
+            // The saved session may be from before this machine's upgrade.
+            if (!e.isTokenEnded() && !e.needsUpgrade()) throw e;
             if (!canSignIn()) throw notSignedIn();
         }
         signIn();

@@ -31,7 +31,9 @@ public final class Answers {
 
     /** Whether no working tracker answered, so that another address or a later attempt may succeed. */
     static boolean isOutage(TrackerHttp.Answer answer) {
-        return answer.isUnavailable() || (isForeign(answer) && foreign(answer).isPassing());
+        if (isForeign(answer)) return answer.isUnavailable() || foreign(answer).isPassing();
+        return answer.isUnavailable()
+                && !(problem(answer) instanceof TrackerProblemException refusal && refusal.needsUpgrade());
     }
 
     public static TrackerHttp.Answer requireOk(TrackerHttp.Answer answer) throws TrackerException {

@@ -119,7 +119,7 @@ class PresenceLoopTest {
         private Lease lease() throws TrackerException {
             if (down != null) throw down;
             if (!isTokenGood) throw problem(401, "token-expired");
-            if (isRecordedAsOld) throw problem(403, "agent-too-old");
+            if (isRecordedAsOld) throw problem(503, "agent-too-old");
             return new Lease(Instant.EPOCH, epoch, sequence, 0, 0, null, null, null, listing(), null, null);
         }
     }
@@ -408,7 +408,7 @@ class PresenceLoopTest {
         run(30);
         tracker.down = gone();
         run(30);
-        tracker.down = problem(403, "agent-too-old");
+        tracker.down = problem(503, "agent-too-old");
         run(600);
         assertThat(heard.words).containsOnlyOnce("refused").doesNotContain("back");
         assertThatThrownBy(loop::failIfUpgradeIsDue).hasMessage(tracker.down.getMessage());

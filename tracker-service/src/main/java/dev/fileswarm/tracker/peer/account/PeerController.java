@@ -215,7 +215,7 @@ class PeerController {
             description =
                     "Keeps the peer online for 30 seconds; send one every 10 seconds. An announcement also renews "
                             + "the lease.")
-    @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED, ErrorCode.AGENT_TOO_OLD})
+    @Fails({ErrorCode.UNKNOWN_PEER, ErrorCode.NOT_ALLOWED})
     @PostMapping("/{name}/heartbeat")
     HeartbeatAnswer heartbeat(
             @PathVariable PeerName name,
@@ -224,7 +224,6 @@ class PeerController {
             CallerHost host,
             CallerSession session) {
         requireOwn(name, caller);
-        peers.refuseOldAgent(caller);
         return peers.heartbeat(name, host, session);
     }
 

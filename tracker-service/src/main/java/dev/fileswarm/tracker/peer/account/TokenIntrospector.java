@@ -1,11 +1,14 @@
 package dev.fileswarm.tracker.peer.account;
 
+import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.tracker.peer.Peers;
 import dev.fileswarm.tracker.peer.Tokens;
 import dev.fileswarm.tracker.peer.member.KeyChanges;
 import dev.fileswarm.tracker.problem.ProblemException;
 import dev.fileswarm.tracker.shared.Caller;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 import org.springframework.security.oauth2.core.DefaultOAuth2AuthenticatedPrincipal;
 import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
@@ -24,16 +27,28 @@ public class TokenIntrospector implements OpaqueTokenIntrospector {
 
     private final Tokens tokens;
     private final KeyChanges keyChanges;
+    private final Peers peers;
 
-    TokenIntrospector(Tokens tokens, KeyChanges keyChanges) {
+    TokenIntrospector(Tokens tokens, KeyChanges keyChanges, Peers peers) {
+        this.peers = peers;
         this.tokens = tokens;
         this.keyChanges = keyChanges;
     }
 
     @Override
     public OAuth2AuthenticatedPrincipal introspect(String token) {
+        return introspect(token, _ -> {});
+    }
+
+    /** Also refuses the session of an agent that is too old. It may still read, and so learns nothing false about its private artifacts. */
+    public OAuth2AuthenticatedPrincipal introspectForWriting(String token) {
+        return introspect(token, peers::refuseOldAgent);
+    }
+
+    private OAuth2AuthenticatedPrincipal introspect(String token, Consumer<PeerName> check) {
         try {
             Caller caller = tokens.callerOf(token);
+            caller.peer().ifPresent(check);
             String name = caller.peer().map(Object::toString).orElse("operator");
             String role = caller.operator() ? "ROLE_OPERATOR" : "ROLE_PEER";
             return new DefaultOAuth2AuthenticatedPrincipal(
