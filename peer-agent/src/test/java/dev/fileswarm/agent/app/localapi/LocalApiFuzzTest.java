@@ -72,7 +72,7 @@ class LocalApiFuzzTest {
                 "DownloadsService.cancel;[[\"a\"],true]",
                 "PeopleService.markRead;[1,2]",
                 "AgentService.offer;{\"paths\":[\"/a\"],\"chunks\":3,\"chunkSize\":null,\"sha1\":true,\"watch\":false}",
-                "limits;{\"upBytesPerSecond\":100000,\"downBytesPerSecond\":null}",
+                "AgentService.limit;{\"upBytesPerSecond\":100000,\"downBytesPerSecond\":null}",
                 "AgentService.withdraw;[\"a\",\"b\"]"
             })
     void a_strange_body_is_taken_or_refused_as_the_askers_fault(String path, String good) throws IOException {

@@ -229,7 +229,7 @@ class ServiceRoutesTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "AgentService.limit;[{\"upBytesPerSecond\":0,\"laterOption\":true}];400",
+                "AgentService.limit;{\"upBytesPerSecond\":0,\"laterOption\":true};400",
                 "DownloadsService.cancel;[[\"a\"],true,\"later argument\"];400",
                 "DownloadsService.cancel;[null,true];400",
                 "AgentService.withdraw;[null];400",
