@@ -117,7 +117,8 @@ class HomeFormatTest {
 
     /** An earlier release makes a path of each key as it opens the catalogue. */
     private void assertBarred() throws IOException {
-        withSharedFiles(shared -> assertThatThrownBy(() -> shared.keySet().forEach(home::resolve))
+        withSharedFiles(shared -> assertThatThrownBy(
+                        () -> shared.keySet().stream().map(home::resolve).toList())
                 .isInstanceOf(InvalidPathException.class)
                 .hasMessageContaining("needs Fileswarm 0.10.0"));
         try (Catalogue catalogue = Catalogue.open(HomeFile.STORE.in(home))) {
