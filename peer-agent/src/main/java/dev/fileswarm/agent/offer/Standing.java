@@ -3,6 +3,7 @@ package dev.fileswarm.agent.offer;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.people.AgentLog;
 import dev.fileswarm.agent.people.BanList;
+import dev.fileswarm.agent.service.AgentStatus;
 import dev.fileswarm.agent.service.event.Notice;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
@@ -27,7 +28,7 @@ public final class Standing implements PresenceListener {
     private final BanList bans;
     private final CountDownLatch firstAnswer = new CountDownLatch(1);
     private volatile String credential;
-    private volatile String state = "signing in";
+    private volatile String state = AgentStatus.SIGNING_IN;
     private volatile TrackerException refusal;
     private volatile boolean isOnline;
     private boolean isDuplicateReported; // since the last sign-in

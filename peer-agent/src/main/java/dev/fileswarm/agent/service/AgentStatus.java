@@ -24,4 +24,7 @@ public record AgentStatus(
         long pid,
         String home,
         @JsonInclude(JsonInclude.Include.NON_NULL) Boolean duplicateIdentity,
-        String version) {}
+        String version) {
+    /** The {@code trackerState} until the tracker has answered for the first time, or could not be reached. */
+    public static final String SIGNING_IN = "signing in";
+}

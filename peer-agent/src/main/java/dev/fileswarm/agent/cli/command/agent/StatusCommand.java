@@ -53,13 +53,14 @@ public final class StatusCommand extends Command {
         if (Boolean.TRUE.equals(status.duplicateIdentity())) output().warn(DuplicateIdentity.warning(status.name()));
         Map<String, Object> fields = RecordFields.of(status);
         fields.put("running", true);
-        printDetails(address.get(), agent, fields);
+        printDetails(address.get(), agent, status, fields);
         output().result(fields);
         return ExitStatus.OK;
     }
 
     /** An agent of another release tells only its status, and stays as it is. */
-    private void printDetails(LocalApiAddress address, AgentService agent, Map<String, Object> fields)
+    private void printDetails(
+            LocalApiAddress address, AgentService agent, AgentStatus status, Map<String, Object> fields)
             throws IOException {
         try {
             address.requireThisRelease();
@@ -71,7 +72,8 @@ public final class StatusCommand extends Command {
         SubscriptionHealth.of(agent()).warnings(output()).forEach(output()::warn);
         printHistory(agent, fields);
         fields.putAll(WatchReport.of(invocation()).print(output()));
-        if (!output().isJson()) noteUnread(agent);
+        // Counting would wait for the tracker's first answer.
+        if (!output().isJson() && !status.trackerState().equals(AgentStatus.SIGNING_IN)) noteUnread(agent);
     }
 
     private void noteUnread(AgentService agent) throws IOException {
