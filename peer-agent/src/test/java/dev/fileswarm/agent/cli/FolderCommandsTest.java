@@ -273,7 +273,7 @@ class FolderCommandsTest {
     void a_withdrawn_artifact_has_no_source() {
         succeed(anna, "push", source.toString());
 
-        assertThat(anna.run("withdraw", "anna/" + name).out()).startsWith("withdrawn anna/" + name + ":v1");
+        assertThat(anna.run("withdraw", "anna/" + name).out()).startsWith("withdrew anna/" + name + ":v1");
 
         assertThat(ben.run("get", name, "--into", into.toString(), "--give-up-after", "0")
                         .status())

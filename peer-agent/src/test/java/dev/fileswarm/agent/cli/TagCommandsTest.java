@@ -60,6 +60,7 @@ class TagCommandsTest {
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("unchanged anna/NAME:v2"),
                         line -> assertThat(line).isEqualTo("tagged anna/NAME:v2 as stable"),
+                        line -> assertThat(line).isEqualTo("every machine can read it"),
                         line -> assertThat(line).endsWith("fileswarm get anna/NAME:stable"));
         Files.writeString(source.resolve("weights"), "third");
 

@@ -74,10 +74,12 @@ class ChangingFleetTest {
                         || Files.exists(machines.resolve("pod-3/ran-v2")));
         Path slowRevert = Files.createFile(machines.resolve("hang-v1"));
         run("anna", "rollback app").expect(0);
-        assertThat(run("anna", "rollout status app --wait --timeout 1s")
-                        .expect(1)
-                        .err())
-                .contains("hook from the previous rollout");
+        // The tracker gives a general reason until the machine has reported its own.
+        await().atMost(Fileswarm.TIMEOUT)
+                .untilAsserted(() -> assertThat(run("anna", "rollout status app --wait --timeout 1s")
+                                .expect(1)
+                                .err())
+                        .contains("the hook of v1 is still running"));
 
         // The only place in the batch is taken, and a machine without a version needs none.
         pod("pod-4", link);

@@ -82,7 +82,7 @@ class InPodTest {
             for (int kills = 0; kills < 2; kills++) {
                 shell(volume, "chmod -R ug+rw . && find . -type d -exec chmod g+xs {} +"); // as fsGroup does
                 sidecar = container(cluster).start(subscribe);
-                sidecar.await(name + " serves");
+                sidecar.await(name + " is serving");
                 awaitReady(sidecar); // it starts its subscriptions after that line
                 sidecar.kill();
             }

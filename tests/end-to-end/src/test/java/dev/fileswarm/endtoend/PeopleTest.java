@@ -141,7 +141,7 @@ class PeopleTest {
 
         network.home("ben").run("unblock", "anna").expect(0);
         commands(home, "get for-anna.bin --into " + into, "message ben hello").expect(0);
-        ben.await("anna fetches for-anna.bin");
+        ben.await("anna is downloading for-anna.bin");
         assertThat(into.resolve("for-anna.bin")).hasSameBinaryContentAs(file);
     }
 

@@ -356,7 +356,7 @@ class PredecessorsTest {
         agent.kill();
         assertThat(greta.run("downloads").expect(0).out())
                 .contains("later.bin")
-                .contains("goes on when the agent starts");
+                .contains("resumes when the agent starts");
 
         network.peer("greta");
         Running again = network.peer("late");

@@ -167,7 +167,7 @@ class BackgroundAgentTest {
             try (FileChannel ending = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 ending.lock();
                 offer = CompletableFuture.supplyAsync(() -> alice.run("offer", file.toString()));
-                await().until(() -> has(log, "waiting for another agent of this home"));
+                await().until(() -> has(log, "waiting for another agent to finish starting or stopping"));
             }
 
             var ran = offer.get();
@@ -251,7 +251,7 @@ class BackgroundAgentTest {
                 secondWaits.interrupt();
 
                 assertThat(second.get().err())
-                        .contains("without its options and limits", "started the agent of alice in the background");
+                        .contains("without it and its limits", "started the agent of alice in the background");
                 await().until(() -> Files.exists(agentFile));
             } finally {
                 alice.run("stop");

@@ -3,14 +3,17 @@ package dev.fileswarm.agent.cli.command.download;
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.content.store.SmallDisk;
 import dev.fileswarm.agent.content.tree.TestTree;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -195,7 +198,13 @@ class GetTargetsTest {
         try (SmallDisk _ = SmallDisk.mount(into, 5_000, 20)) {
             assertThat(run(name).err()).contains("not enough inodes in " + into, "43 needed");
 
-            for (int i = 1; i < 20; i++) Files.createFile(into.resolve("filler" + i));
+            for (int i = 1; i < 20; i++) {
+                Path filler = into.resolve("filler" + i);
+                // The refused download may still be giving back an inode.
+                await().pollDelay(Duration.ZERO)
+                        .ignoreException(FileSystemException.class)
+                        .until(() -> Files.exists(Files.createFile(filler)));
+            }
             assertThat(run(name).err()).contains("no inodes are left", "delete some files");
         }
     }

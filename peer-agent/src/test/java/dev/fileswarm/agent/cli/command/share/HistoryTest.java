@@ -68,7 +68,7 @@ class HistoryTest extends TwoWritersFixture {
             assertThat(home.run("versions", artifact + "/train").out())
                     .containsPattern("v4 +removed +ben")
                     .doesNotContain("v3");
-            assertThat(ok(home.run("status"))).contains("history: ", "back to");
+            assertThat(home.run("status").out()).contains("history: ", "back to");
         }
         await().untilAsserted(
                         () -> assertThat(ok(ben.run("versions", artifact))).containsPattern("can restore: .*v2, v1"));

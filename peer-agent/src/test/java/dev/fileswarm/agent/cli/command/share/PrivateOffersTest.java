@@ -63,7 +63,7 @@ class PrivateOffersTest {
         write("50%.txt", "second");
 
         homes.start(dora, "dora");
-        AgentHomes.awaitInbox(dora, "anna: shared a file with you: fileswarm get anna/50_.txt -o 50%.txt");
+        AgentHomes.awaitInbox(dora, "anna shared a file with you: fileswarm get anna/50_.txt -o 50%.txt");
         succeed(dora, "get", "anna/50_.txt", "-o", "50%.txt");
         assertThat(dora.home().resolveSibling("50%.txt")).hasContent("first");
         assertThat(ben.run("get", "anna/50_.txt", "--give-up-after", "1s").status())
@@ -83,8 +83,9 @@ class PrivateOffersTest {
                 .contains("nothing was pushed");
         assertThat(anna.run("readers", "study").out()).doesNotContain("ben");
 
-        assertThat(anna.run("push", "study", "--readers", "ben").err())
-                .contains("and ben can read it", "earlier versions were public");
+        var allowed = anna.run("push", "study", "--readers", "ben");
+        assertThat(allowed.out()).contains("and ben can read it");
+        assertThat(allowed.err()).contains("earlier versions were public");
         assertThat(anna.run("push", "study", "--strict", "--readers", "carl").err())
                 .contains("nothing was pushed");
         assertThat(anna.run("readers", "study").out()).contains("ben").doesNotContain("carl");
