@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,8 +78,11 @@ final class ReleasedFiles {
         List<String> names = files.propertyNames().stream().filter(isWanted).toList();
         for (String name : names)
             restoreFile(name, attributes.path(name), files.get(name).asLong());
+        Set<Object> translated = new HashSet<>();
         for (String name : names) {
-            if (name.endsWith("identities")) translateIdentities(folder.resolve(name));
+            // A table can have several links, and a second translation could take a new inode for a recorded one.
+            if (name.endsWith("identities") && translated.add(Files.getAttribute(folder.resolve(name), "unix:ino")))
+                translateIdentities(folder.resolve(name));
             undoAging(name);
         }
     }
