@@ -43,6 +43,16 @@ public final class TextPatch {
         return patchOf(change, before, after).getBytes(StandardCharsets.ISO_8859_1);
     }
 
+    /** Stands for a file whose change the patch lacks, in the form for which {@code git apply} refuses the whole patch. */
+    public static byte[] ofOmitted(String treePath) {
+        String path = undecoded(treePath.getBytes(StandardCharsets.UTF_8));
+        String left = quote("a/" + path);
+        String right = quote("b/" + path);
+        return "diff --git %1$s %2$s\ndissimilarity index 100%%\nBinary files %1$s and %2$s differ\n"
+                .formatted(left, right)
+                .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     /** Has one character for each byte. */
     private static String patchOf(EntryPair change, byte[] before, byte[] after) throws InterruptedException {
         TreeEntry former = change.former();

@@ -120,11 +120,9 @@ public final class DiffCommand extends Command {
                         .iterator();
                 PatchGaps gaps = new PatchGaps(newIndex);
                 Map<TreeDiff.Kind, Long> counts = printChanges(changes, before.version(), after.version(), gaps);
-                reportGaps(gaps, after.version());
-                summarize(before.version(), after.version(), counts, gaps);
-            }
-        }
-        return ExitStatus.OK;
+                ExitStatus status = reportGaps(gaps, after.version());
+summarize(before.version(), after.version(), counts, gaps);
+return status; } }
     }
 
     private PathReference parse(String operand) throws AgentException, IOException, InterruptedException {
@@ -193,17 +191,24 @@ public final class DiffCommand extends Command {
         });
     }
 
-    /** Fails only for files that history lacks, since another machine could make their patches. */
-    private void reportGaps(PatchGaps gaps, ArtifactVersion after) {
-        if (gaps.count() == 0) return;
-        output().warn(Advice.of("the patch leaves out " + gaps.describe() + "; to fetch the whole version: ")
-                .command("get " + ShellWord.of(after.reference())));
+    /** An incomplete patch is a failure. With {@code --json}, the result still follows, since it counts the gaps. */
+    private ExitStatus reportGaps(PatchGaps gaps, ArtifactVersion after) {
+        if (gaps.count() == 0) return ExitStatus.OK;
+        String problem = "the patch leaves out " + gaps.describe();
         if (gaps.has(PatchGaps.Reason.MISSING))
             throw new CommandFailure(
                     ErrorCode.NOT_IN_HISTORY,
-                    "the patch is incomplete",
+                    problem,
                     "this machine's history lacks the missing files, for want of space or because of their age",
                     "make the patch on another machine that had both versions, or leave them out with --exclude");
+        CommandFailure failure = new CommandFailure(
+                ErrorCode.INCOMPLETE_PATCH,
+                problem,
+                Advice.of("leave those paths out with --exclude, or fetch the whole version: ")
+                        .command("get " + ShellWord.of(after.reference())));
+        if (!output().isJson()) throw failure;
+        output().warn(failure.inOneLine());
+        return failure.status();
     }
 
     private static String line(TreeDiff.Change change) {

@@ -178,20 +178,24 @@ class HistoryTest extends TwoWritersFixture {
     }
 
     @Test
-    void a_warning_counts_what_the_patch_leaves_out() throws Exception {
+    void an_incomplete_patch_fails_and_git_applies_none_of_it() throws Exception {
         pushChange("printf '\\0' > picture; mkdir drained; echo x > drained/x", """
         printf '\\0\\1' > picture; printf '\\377\\376a\\0' > utf16; seq 500000 > large; mkdir hollow; rm drained/x
         rm -r train plan; echo file > train; mkdir plan; echo x > plan/x""");
 
-        assertThat(savePatch(0, "--quiet"))
-                .contains("warning: the patch leaves out 2 binary files (\"picture\", \"utf16\"), ")
+        assertThat(savePatch(1, "--quiet"))
+                .contains("the patch leaves out 2 binary files (\"picture\", \"utf16\"), ")
                 .contains("1 file over 2.0 MiB (\"large\"), 2 empty folders (\"drained\", \"hollow\")");
         assertThat(folder.resolve("patch")).content().contains("# binary or large file added: \"large\"");
         shell("""
-        cd before; git init -q; git apply ../patch; rm -rf .git
+        cd before; git init -q; if git apply ../patch; then exit 1; fi; test -f plan
+        git apply --exclude=picture --exclude=utf16 --exclude=large ../patch; rm -rf .git
         for left in picture utf16 large hollow drained; do cp -a ../annas/$left .; done""");
         assertThat(describe(folder.resolve("before"))).isEqualTo(describe(annas));
-        savePatch(0, "--json");
+        savePatch(1, "--include", "large");
+        shell("cd before; git init -q; rm large; if git apply ../patch; then exit 1; fi");
+        savePatch(0, "--include", "plan");
+        savePatch(1, "--json");
         assertThat(folder.resolve("patch")).content().contains("\"omitted\":\"binary\"", "\"omitted\":5");
     }
 
