@@ -190,10 +190,14 @@ public final class GetCommand extends Command implements HasTargetVolume, Resuma
         Destination destination = Destination.of(surroundings(), into, outputPath);
         boolean mayAsk = !dryRun && !background;
         GetQueue.Transfer toTarget = new ConflictChoice(invocation(), prepared(destination), options.keepBoth, mayAsk);
-        boolean namesNoTarget =
-                into == null && outputPath == null && operands.size() == 1 && !options.history && !dryRun;
-        GetQueue.Transfer transfer =
-                namesNoTarget ? new WorkingCopyChoice(invocation(), toTarget, operands.getFirst(), mayAsk) : toTarget;
+        GetQueue.Transfer transfer = into != null || outputPath != null
+                ? toTarget
+                : new WorkingCopyChoice(
+                        invocation(),
+                        toTarget,
+                        options.history ? "get --history " : "get ",
+                        operands.size() == 1 ? operands.getFirst() : null,
+                        mayAsk && operands.size() == 1 && !options.history);
         if (operands.size() > 1) requireFitForSeveral(destination);
         limits.requireNoAgent(agent());
         try {

@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.cli.process.CommandFailure;
+import org.jspecify.annotations.Nullable;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
@@ -21,56 +24,57 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A user who names no destination may mean to update the folder that they have. Inside that folder, a terminal asks, and a script is
- * warned, since the download would put a second copy into the first. Elsewhere, a person gets the command for it.
+ * A user who names no destination may mean to update the folder that they have. Inside that folder, the download would put a second copy
+ * into the first, so a terminal offers the update, and anything else fails. Elsewhere, a person gets the command for the update.
  *
- * @param operand as it was typed
+ * @param command the words before the operand
+ * @param operand as it was typed; null if there are several
  */
 @NullMarked
-record WorkingCopyChoice(Invocation invocation, GetQueue.Transfer transfer, String operand, boolean mayAsk)
+record WorkingCopyChoice(Invocation invocation, GetQueue.Transfer transfer, String command, @Nullable String operand, boolean mayAsk)
         implements GetQueue.Transfer {
     @Override
     public GetResult run(AgentService agent, FetchRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
-        boolean isNew = request instanceof FetchRequest.Tree && !Files.exists(request.target());
-        return transfer.run(agent, isNew ? choose((FetchRequest.Tree) request) : request, listener);
+        return transfer.run(agent, request instanceof FetchRequest.Tree tree ? choose(tree) : request, listener);
     }
 
     private FetchRequest choose(FetchRequest.Tree request) throws IOException {
         TreeRequest tree = request.tree();
-        Path here = RealPaths.ofOrSame(request.folderPath());
-        Output output = invocation.output();
         List<Path> copies =
                 WorkingCopies.read(invocation.home().file(HomeFile.STORE)).recordsOf(tree.artifact()).stream()
                         .filter(copy -> copy.parts().stream()
                                 .allMatch(part -> part.path().equals(tree.path())))
                         .map(copy -> Path.of(copy.path()))
+                        .filter(Files::exists)
                         .toList();
+        Path target = RealPaths.ofOrSame(request.target());
+        if (copies.isEmpty() || copies.contains(target)) return request;
+        Path here = RealPaths.ofOrSame(request.folderPath());
         Path around = copies.stream().filter(here::startsWith).findFirst().orElse(null);
         if (around == null) {
-            if (output.isForPerson())
-                copies.stream()
-                        .filter(Files::exists)
-                        .findFirst()
-                        .ifPresent(copy -> output.note(Advice.of("you also have " + tree.artifact() + " in "
-                                        + Printable.escaped(copy.toString()))
-                                .and(toUpdate(copy))));
+            Output output = invocation.output();
+            if (output.isForPerson() && !Files.exists(target))
+                output.note(Advice.of("you also have " + tree.artifact() + " in "
+                                + Printable.escaped(copies.getFirst().toString()) + "; ")
+                        .and(toUpdate(tree, copies.getFirst())));
             return request;
         }
         String inside =
                 "you are inside " + Printable.escaped(around.toString()) + ", which is a copy of " + tree.artifact();
         Confirmation confirmation = new Confirmation(invocation);
-        if (mayAsk
-                && confirmation.isInteractive()
-                && confirmation.ask(inside + ". Update it, instead of downloading a second copy into it?"))
+        if (mayAsk && confirmation.isInteractive() && confirmation.ask(inside + ". Update it?"))
             return request.with(request.destination().at(around), request.options());
-        output.warn(
-                Advice.of(inside + ", and this downloads a second copy into it").and(toUpdate(around)));
-        return request;
+        throw new CommandFailure(
+                ErrorCode.SECOND_COPY,
+                "nothing was downloaded",
+                inside + ", and the download would put a second copy into it",
+                Advice.of("add --into . if you want that, or ").and(toUpdate(tree, around)));
     }
 
-    private Advice toUpdate(Path copy) {
-        return Advice.of("; to update that copy instead: ")
-                .command("get " + ShellWord.of(operand) + " -o " + ShellWord.printable(copy.toString()));
+    private Advice toUpdate(TreeRequest tree, Path copy) {
+        String source = operand != null ? operand : tree.reference() + (tree.path().isEmpty() ? "" : "/" + tree.path());
+        return Advice.of("to update that copy instead: ")
+                .command(command + ShellWord.of(source) + " -o " + ShellWord.printable(copy.toString()));
     }
 }

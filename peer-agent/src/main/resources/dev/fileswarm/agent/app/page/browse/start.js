@@ -80,7 +80,7 @@ async function start(item, folder) {
 }
 
 /**
- * A user who has the folder elsewhere probably means to update it. A second copy may even land inside the first.
+ * A user who has the folder elsewhere probably means to update it. A second copy must not land inside the first.
  *
  * @param {{name: string, reference: string}} item
  * @param {string} folder where a new copy would go
@@ -90,14 +90,14 @@ async function chooseWorkingCopy({ name, reference }, folder) {
   /** @type {WorkingCopy[]} */
   const copies = (await post('folders/of', reference.replace(/:.*/, ''))).filter(isRoot);
   if (copies.length === 0 || copies.some((copy) => copy.path === joinPath(folder, name))) return null;
-  const [{ path }] = copies;
+  const around = copies.find((copy) => `${folder}/`.startsWith(`${copy.path}/`));
+  const { path } = around ?? copies[0];
   const answer = await chooseAction({
     title: 'Update your folder?',
     text: `You have ${name} in ${path}. Update brings it to this version, and keeps your edits.`,
-    action: 'Download another copy',
-    alternative: 'Update',
+    ...(around ? { action: 'Update' } : { action: 'Download another copy', alternative: 'Update' }),
   });
-  if (answer === 'action') return null;
+  if (answer === 'action' && !around) return null;
   return answer === 'cancel' ? answer : { folder: placeOf(path).path || '/', saveAs: placeOf(path).file };
 }
 

@@ -233,8 +233,21 @@ class FolderViewsTest {
         assertThat(bens.resolve("plan")).hasContent("edited");
         assertThat(bens.resolve("docs")).doesNotExist();
 
-        assertThat(inside(annas, anna).run("get", "anna/docs").err())
-                .contains("warning", "a second copy", "get anna/docs -o " + annas);
+        for (var refused : List.of(
+                inside(annas, anna).run("get", "anna/docs"),
+                inside(annas, anna).run("get", "anna/docs", "--background"),
+                inside(annas, anna).onTerminal(400).typing("\n").run("get", "anna/docs"))) {
+            assertThat(refused.status()).isOne();
+            assertThat(refused.err()).contains("a second copy", "get anna/docs -o ");
+        }
+        assertThat(inside(annas, anna).run("get", "--history", "anna/docs:v1").err())
+                .contains("get --history anna/docs:v1 -o " + annas);
+        assertThat(annas.resolve("docs")).doesNotExist();
+        Files.createDirectory(bens.resolve("docs"));
+        assertThat(inside(bens, ben).run("get", "anna/docs").status()).isOne();
+        assertThat(bens.resolve("docs")).isEmptyDirectory();
+
+        succeed(inside(annas, anna), "get", "anna/docs", "--into", ".");
         await().untilAsserted(() ->
                 assertThat(anna.run("status").err()).contains("is held: \"docs\" is a second copy of anna/docs"));
     }
