@@ -6,6 +6,11 @@ import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.protocol.content.TreeId;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -39,6 +44,21 @@ public final class Removals {
         return calls.explaining(
                 artifact,
                 () -> OldVersions.find(tracker, calls.ownerOf(artifact), artifact.name(), keep, candidates, uploads));
+    }
+
+    /** Whether the tracker lists the version with this tree, and knows no other online machine that has all of it. True if it does not answer. */
+    public boolean dependsOnThisMachine(ArtifactId artifact, long number, TreeId tree) {
+        try {
+            return tracker.artifacts()
+                            .version(artifact.owner(), artifact.name(), number)
+                            .tree()
+                            .equals(tree)
+                    && tracker.artifacts().completeCopies(artifact.owner(), artifact.name(), number, self) == 0;
+        } catch (TrackerProblemException e) {
+            return !e.is(ProblemCode.VERSION_NOT_FOUND) && !e.is(ProblemCode.ARTIFACT_NOT_FOUND);
+        } catch (TrackerException e) {
+            return true;
+        }
     }
 
     public boolean isOwn(Reference artifact) {

@@ -78,6 +78,9 @@ public interface TreesService {
     /** Returns a warning for each private artifact whose files an offer of these paths would make public. */
     List<String> offerConcerns(List<String> paths) throws AgentException, IOException;
 
+    /** Returns the listed versions whose only copy is a snapshot that these words of {@code withdraw} would delete. */
+    List<Reference> lastCopies(List<String> words) throws AgentException, IOException, InterruptedException;
+
     /** Returns the served copies in which the agent has noticed a changed file. */
     List<Share> changedCopies() throws AgentException, IOException;
 

@@ -150,6 +150,9 @@ class PageTest {
         browser.click("button[aria-label='Stop sharing pete/data:v3']");
         browser.await("dialog", "pete/data:v1");
         assertThat(browser.texts("dialog label:has(:checked)")).containsExactly("pete/data:v3");
+        assertThat(browser.texts("dialog label"))
+                .filteredOn(text -> text.contains("the only copy"))
+                .hasSize(2);
         browser.click("dialog label", "pete/data:v1");
         checkLook("agent-stop");
         browser.confirm("Stop sharing");

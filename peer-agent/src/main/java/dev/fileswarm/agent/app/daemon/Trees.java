@@ -162,6 +162,11 @@ record Trees(
     }
 
     @Override
+    public List<Reference> lastCopies(List<String> words) throws InterruptedException {
+        return remover.lastCopies(words);
+    }
+
+    @Override
     public List<Share> changedCopies() {
         return new ServedCopyChecks(shared).changed();
     }

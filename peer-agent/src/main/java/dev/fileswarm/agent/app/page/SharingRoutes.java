@@ -135,6 +135,10 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 (push, events, _) -> agent.trees().previewPush(requestFor(push), _ -> {}, events::accept));
         api.stream("pushes", Push.class, (push, events, _) -> push(push, events::accept));
         api.call("withdrawals", Selection.class, this::withdraw);
+        api.call(
+                "withdrawals/last-copies",
+                Selection.class,
+                selection -> agent.trees().lastCopies(selection.paths()));
         api.action("removals", Removal.class, this::remove);
     }
 

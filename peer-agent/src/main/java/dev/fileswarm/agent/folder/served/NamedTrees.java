@@ -28,7 +28,7 @@ public record NamedTrees(SharedTrees trees) {
         return copies().anyMatch(copy -> copy.isNamedBy(word));
     }
 
-    private Stream<ServedCopy> copies() {
+    Stream<ServedCopy> copies() {
         return Stream.concat(
                 trees.all().stream().map(SharedTree::copy),
                 trees.pending().newestFirst().stream().map(PendingCopies.Entry::copy));

@@ -3,6 +3,7 @@ package dev.fileswarm.agent.folder.served;
 import dev.fileswarm.agent.artifact.Removals;
 import dev.fileswarm.agent.peer.transfer.ActiveUpload;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.OldVersion;
 import dev.fileswarm.agent.service.artifact.PruneReport;
 import dev.fileswarm.agent.service.artifact.SyncMark;
@@ -11,6 +12,7 @@ import dev.fileswarm.agent.service.event.PruneListener;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,9 +50,7 @@ public final class TreeRemover {
     public synchronized PruneReport prune(Reference artifact, int keep, PruneListener listener)
             throws AgentException, IOException, InterruptedException {
         boolean isOwn = removals.isOwn(artifact);
-        List<OldVersion> old = isOwn
-                ? oldVersions(artifact, keep)
-                : removals.oldVersionsAmong(artifact, keep, this::wasPushedHere, uploads.get());
+        List<OldVersion> old = isOwn ? oldVersions(artifact, keep) : oldPushes(artifact, keep);
         List<OldVersion> unneeded =
                 old.stream().filter(version -> version.neededFor() == null).toList();
         int done = 0;
@@ -64,6 +64,57 @@ public final class TreeRemover {
                 unneeded,
                 isOwn,
                 old.stream().filter(version -> version.neededFor() != null).toList());
+    }
+
+    /** A writer's pruning leaves the versions listed, so it needs their only copies. */
+    private List<OldVersion> oldPushes(Reference artifact, int keep)
+            throws AgentException, IOException, InterruptedException {
+        List<OldVersion> old = removals.oldVersionsAmong(artifact, keep, this::wasPushedHere, uploads.get());
+        List<Reference> last = lastCopiesAmong(copy -> !copy.isDownloaded()
+                && old.stream().anyMatch(version -> version.neededFor() == null && copy.isOf(version.reference())));
+        return old.stream()
+                .map(version -> last.contains(version.reference())
+                        ? new OldVersion(version.reference(), version.number(), version.size(), OldVersion.ONLY_COPY)
+                        : version)
+                .toList();
+    }
+
+    /** The versions that would be lost with the snapshots that the words of {@code withdraw} name. */
+    public List<Reference> lastCopies(List<String> words) throws InterruptedException {
+        return lastCopiesAmong(copy -> copy.isWithdrawnBy(words));
+    }
+
+    private List<Reference> lastCopiesAmong(Predicate<ServedCopy> isDoomed) throws InterruptedException {
+        List<Reference> last = new ArrayList<>();
+        for (ServedCopy copy : new NamedTrees(trees).copies().filter(isDoomed).toList()) {
+            if (copy.origin() == ServedCopy.Origin.SNAPSHOT
+                    && !staysOnDisk(copy, isDoomed)
+                    && removals.dependsOnThisMachine(copy.artifact(), copy.version(), copy.tree()))
+                last.add(copy.reference());
+        }
+        return last;
+    }
+
+    /** Whether another snapshot that stays, or an unedited working copy, has the same tree. */
+    private boolean staysOnDisk(ServedCopy copy, Predicate<ServedCopy> isDoomed) throws InterruptedException {
+        if (trees.all().stream()
+                .map(SharedTree::copy)
+                .anyMatch(other -> other.origin() == ServedCopy.Origin.SNAPSHOT
+                        && other.tree().equals(copy.tree())
+                        && !isDoomed.test(other))) return true;
+        for (FolderStatus folder : trees.workingCopies().list()) {
+            boolean isWhole = folder.parts().stream()
+                    .allMatch(part ->
+                            part.tree().equals(copy.tree()) && part.path().isEmpty() && part.coversFolder());
+            try {
+                if (isWhole
+                        && Files.exists(Path.of(folder.path()))
+                        && trees.workingCopies().edits(folder).count() == 0) return true;
+            } catch (AgentException | IOException e) {
+                // A folder that cannot be read is no copy.
+            }
+        }
+        return false;
     }
 
     /**

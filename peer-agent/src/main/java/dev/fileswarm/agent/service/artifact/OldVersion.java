@@ -15,4 +15,6 @@ public record OldVersion(
         Reference reference,
         long number,
         long size,
-        @Nullable String neededFor) {}
+        @Nullable String neededFor) {
+    public static final String ONLY_COPY = "its only copy";
+}

@@ -138,7 +138,8 @@ public enum ErrorCode {
     NO_SUCH_CHUNK(Kind.NOT_FOUND, "No such chunk"),
     NOT_IN_HISTORY(Kind.NOT_FOUND, "The history of this machine lacks the version or file"),
     INCOMPLETE_PATCH(Kind.FAILED, "`diff --patch` has had to [leave out a change](artifacts.md#patches)"),
-    SECOND_COPY(Kind.FAILED, "`get` would download an artifact into its own [working copy](working-copies.md#updating)"),
+    SECOND_COPY(
+            Kind.FAILED, "`get` would download an artifact into its own [working copy](working-copies.md#updating)"),
     DOWNLOAD_NOT_FOUND(Kind.NOT_FOUND, "No such download"),
     DOWNLOAD_RUNNING(Kind.FAILED, "The download is still running, or another download has this target"),
     DOWNLOAD_FINISHED(Kind.FAILED, "The download has already finished"),

@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.cli.process.CommandFailure;
-import org.jspecify.annotations.Nullable;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
@@ -10,18 +7,21 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.output.Output;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.folder.working.WorkingCopies;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A user who names no destination may mean to update the folder that they have. Inside that folder, the download would put a second copy
@@ -31,8 +31,12 @@ import org.jspecify.annotations.NullMarked;
  * @param operand as it was typed; null if there are several
  */
 @NullMarked
-record WorkingCopyChoice(Invocation invocation, GetQueue.Transfer transfer, String command, @Nullable String operand, boolean mayAsk)
-        implements GetQueue.Transfer {
+record WorkingCopyChoice(
+        Invocation invocation,
+        GetQueue.Transfer transfer,
+        String command,
+        @Nullable String operand,
+        boolean mayAsk) implements GetQueue.Transfer {
     @Override
     public GetResult run(AgentService agent, FetchRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
@@ -73,7 +77,8 @@ record WorkingCopyChoice(Invocation invocation, GetQueue.Transfer transfer, Stri
     }
 
     private Advice toUpdate(TreeRequest tree, Path copy) {
-        String source = operand != null ? operand : tree.reference() + (tree.path().isEmpty() ? "" : "/" + tree.path());
+        String source =
+                operand != null ? operand : tree.reference() + (tree.path().isEmpty() ? "" : "/" + tree.path());
         return Advice.of("to update that copy instead: ")
                 .command(command + ShellWord.of(source) + " -o " + ShellWord.printable(copy.toString()));
     }

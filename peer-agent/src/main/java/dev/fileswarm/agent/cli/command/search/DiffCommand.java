@@ -121,8 +121,10 @@ public final class DiffCommand extends Command {
                 PatchGaps gaps = new PatchGaps(newIndex);
                 Map<TreeDiff.Kind, Long> counts = printChanges(changes, before.version(), after.version(), gaps);
                 ExitStatus status = reportGaps(gaps, after.version());
-summarize(before.version(), after.version(), counts, gaps);
-return status; } }
+                summarize(before.version(), after.version(), counts, gaps);
+                return status;
+            }
+        }
     }
 
     private PathReference parse(String operand) throws AgentException, IOException, InterruptedException {

@@ -92,7 +92,7 @@ record PatchPrinter(Invocation invocation, AgentService agent, FetchOptions opti
                     + DiffCommand.word(change.kind()) + ": "
                     + TreePaths.quote(change.entry().path()) + "\n";
             write(comment.getBytes(StandardCharsets.UTF_8));
-write(TextPatch.ofOmitted(change.entry().path()));
+            write(TextPatch.ofOmitted(change.entry().path()));
         }
         return Optional.of(reason);
     }

@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.artifact.PruneReport;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,16 @@ final class KeepOption {
             output.note(
                     "--keep found no snapshot of this job to free; only " + artifact.owner() + " can remove versions");
         }
-        report.spared().forEach(version -> output.note("kept v" + version.number() + ": " + version.neededFor()));
+        List<Long> onlyHere = new ArrayList<>();
+        for (OldVersion version : report.spared()) {
+            if (OldVersion.ONLY_COPY.equals(version.neededFor())) onlyHere.add(version.number());
+            else output.note("kept v" + version.number() + ": " + version.neededFor());
+        }
+        if (onlyHere.isEmpty()) return;
+        output.note(Advice.of(
+                        "kept " + Count.of(onlyHere.size(), "old snapshot")
+                                + " that no other online machine has; the owner can prune with rm --keep, or you can delete the oldest: ")
+                .command("withdraw " + artifact.withSelector(new Reference.Version(onlyHere.getLast())) + " --force"));
     }
 
     private Map<String, Object> fields(PruneReport report) {

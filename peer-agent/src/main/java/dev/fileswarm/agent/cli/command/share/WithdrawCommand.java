@@ -2,8 +2,10 @@ package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.output.RecordFields;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -37,6 +39,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
@@ -50,7 +53,7 @@ import picocli.CommandLine.Parameters;
         description = "Stop sharing files or artifacts, or revoke links",
         footer = {
             "",
-            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, but a snapshot is deleted, and a watch or a sync ends. An unfinished download is cancelled, and its data is kept.",
+            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, and a watch or a sync ends. A snapshot is deleted, unless it is the only copy of its version. An unfinished download is cancelled, and its data is kept.",
             "",
             "Examples:",
             "  fileswarm withdraw big.iso",
@@ -68,6 +71,11 @@ public final class WithdrawCommand extends Command {
 
     @Option(names = "--forget", description = "Also erase this machine's history of the artifact or version.")
     boolean forget;
+
+    @Option(
+            names = "--force",
+            description = "Delete a snapshot even if it is the only copy of its version. --forget does that too.")
+    boolean force;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
@@ -239,7 +247,23 @@ public final class WithdrawCommand extends Command {
     private List<Share> withdraw(List<String> named) throws IOException, AgentException, InterruptedException {
         agent().checkIfStopped(store -> StoredShares.requireOffered(
                 store, NamedTrees.namingNoStoredTree(store, Watches.namingNoStoredWatch(store, named))));
-        return agent().start().withdraw(named);
+        AgentService agent = agent().start();
+        if (!force && !forget) confirmLoss(agent.trees().lastCopies(named));
+        return agent.withdraw(named);
+    }
+
+    private void confirmLoss(List<Reference> versions) {
+        if (versions.isEmpty()) return;
+        String loss = "withdrawing deletes the only known copy of "
+                + versions.stream().map(Reference::toString).sorted().collect(Collectors.joining(", "));
+        Confirmation confirmation = new Confirmation(invocation());
+        if (confirmation.isInteractive() && confirmation.ask(loss + ". Delete it?")) return;
+        throw new CommandFailure(
+                ErrorCode.LAST_COPY,
+                "nothing was withdrawn",
+                loss,
+                Advice.of("add --force to delete it, or save it first: ")
+                        .command("get " + ShellWord.of(versions.getFirst())));
     }
 
     private boolean isReference(String word) {

@@ -4,6 +4,7 @@ import { confirmAction } from '/kit/dialog.js';
 import { count } from '/kit/format.js';
 import { naturalOrder } from '/kit/order.js';
 import { html, useState } from '/kit/preact.js';
+import { post } from '/page/agent/api.js';
 
 /** @import { Served, Watch } from '/page/agent/types.js' */
 
@@ -18,7 +19,7 @@ const MAX_NAMED = 5;
  * Asks for confirmation, and which of the snapshots to delete.
  *
  * @param {Withdrawn[]} candidates
- * @param {string[]} meant the versions that the user's button names, whose snapshots are selected at first
+ * @param {string[]} meant the versions that the user's button names, whose snapshots are selected at first, except for only copies
  * @param {Served[]} all
  * @param {Watch[]} watches
  * @returns {Promise<Withdrawn[]>} empty if the user cancels
@@ -26,7 +27,9 @@ const MAX_NAMED = 5;
 export async function chooseWithdrawn(candidates, meant, all, watches) {
   const inPlace = candidates.filter((item) => item.origin !== 'snapshot');
   const snapshots = candidates.filter((item) => item.origin === 'snapshot').sort((a, b) => naturalOrder(b.name, a.name));
-  let deleted = snapshots.filter((item) => meant.includes(item.name));
+  /** @type {string[]} */
+  const lastCopies = snapshots.length > 0 ? await post('withdrawals/last-copies', { paths: snapshots.map((item) => item.name) }) : [];
+  let deleted = snapshots.filter((item) => meant.includes(item.name) && !lastCopies.includes(item.name));
 
   function Question() {
     const [chosen, setChosen] = useState(deleted);
@@ -39,9 +42,9 @@ export async function chooseWithdrawn(candidates, meant, all, watches) {
     const toggle = (item) => choose(chosen.includes(item) ? chosen.filter((other) => other !== item) : [...chosen, item]);
     return html`<div class="stack">
       <p>${consequences([...inPlace, ...chosen], all, watches)}</p>
-      ${snapshots.length > 0 && html`<p>The selected copies are deleted, and each may be the last one of its version. The others are still served.</p>`}
+      ${snapshots.length > 0 && html`<p>The selected copies are deleted. The others are still served.</p>`}
       ${snapshots.length > MAX_NAMED && html`<button type="button" class="small" onClick=${() => choose(snapshots)}>Select all</button>`}
-      ${snapshots.map((item) => html`<label class="option"><input type="checkbox" checked=${chosen.includes(item)} onChange=${() => toggle(item)} /><bdi>${item.name}</bdi></label>`)}
+      ${snapshots.map((item) => html`<label class="option"><input type="checkbox" checked=${chosen.includes(item)} onChange=${() => toggle(item)} /><bdi>${item.name}</bdi>${lastCopies.includes(item.name) && ' (the only copy)'}</label>`)}
     </div>`;
   }
   const title = snapshots.length > 0 ? 'Stop sharing this folder?' : `Stop sharing ${count(inPlace.length, 'item')}?`;
