@@ -1,5 +1,10 @@
 package dev.fileswarm.agent;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -44,6 +49,22 @@ class PlatformArchitectureTest {
         assertThat(violations)
                 .as("move these calls behind an interface of the package platform")
                 .isEmpty();
+    }
+
+    /** The packages allow glibc 2.17. Check a new name with {@code nm -D} on that library, and call a newer one through {@code syscall}. */
+    @Test
+    void linksOnlyFunctionsOfTheOldestGlibc() throws IOException {
+        Pattern link = Pattern.compile("Libc\\.link\\(\\s*\"(\\w+)\"");
+        Set<String> linked = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList())
+                link.matcher(Files.readString(file)).results().forEach(call -> linked.add(call.group(1)));
+        }
+        linked.remove("statx"); // linked only where it exists
+
+        assertThat(String.join(" ", linked))
+                .isEqualTo("close closedir dirfd execv fclose fileno flock fopen ioctl kill lgetxattr lseek lsetxattr open opendir pipe"
+                        + " posix_fadvise socket statvfs symlink sync_file_range syncfs syscall waitpid");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.platform.disk;
 
+import dev.fileswarm.agent.platform.libc.Renameat2;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -45,7 +46,7 @@ final class LinuxDisk implements Disk {
 
     @Override
     public boolean tryExchange(Path one, Path other) {
-        return Renameat2.exchange(one, other);
+        return Renameat2.exchange(one.toString(), other.toString());
     }
 
     @Override
@@ -104,31 +105,6 @@ final class LinuxDisk implements Disk {
                 return isKnown ? free : Long.MAX_VALUE;
             } catch (Throwable e) {
                 throw new IllegalStateException("statvfs(3) could not be called", e);
-            }
-        }
-    }
-
-    private static final class Renameat2 {
-        private static final int AT_FDCWD = -100;
-        private static final int RENAME_EXCHANGE = 2;
-
-        private static final MethodHandle RENAMEAT2 =
-                Libc.link("renameat2", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_INT);
-
-        static boolean exchange(Path one, Path other) {
-            // The installer moves this runtime's own folder, so nothing may be loaded after the call, as closing an
-            // arena could.
-            Arena arena = Arena.ofAuto();
-            try {
-                return (int) RENAMEAT2.invokeExact(
-                                AT_FDCWD,
-                                arena.allocateFrom(one.toString()),
-                                AT_FDCWD,
-                                arena.allocateFrom(other.toString()),
-                                RENAME_EXCHANGE)
-                        == 0;
-            } catch (Throwable e) {
-                throw new IllegalStateException("renameat2(2) could not be called", e);
             }
         }
     }
