@@ -6,11 +6,17 @@ executable_tracker_jar=$root/tracker-service/target/fileswarm-tracker.jar
 unpacked_tracker_jar=$root/tracker-service/target/fileswarm-tracker/fileswarm-tracker.jar
 # The executable jar carries the fixed time of reproducible builds. This file carries the real one.
 tracker_build_stamp=$executable_tracker_jar.original
+build_lock=$root/target/build.lock
 
-# run_maven ARGUMENT...: runs Maven on both programs with the JDK in $java_home, and prints its progress and errors.
+# in_turn COMMAND...: two builds in one checkout would overwrite each other's files.
+in_turn() {
+    mkdir -p "$root/target"
+    with_lock "$build_lock" build "$@"
+}
+
+# run_maven ARGUMENT...: runs Maven on both programs with the JDK in $java_home, and prints its progress and errors. Call it in_turn.
 run_maven() {
     command -v mvn >/dev/null || die "cannot build: mvn is not on the PATH. Install Maven 3.8 or later."
-    mkdir -p "$root/target"
     build_log=$root/target/build.log
     case " $* " in *" -Dmaven.main.skip "*) skips_sources=1 ;; *) skips_sources= ;; esac
     {
@@ -46,7 +52,7 @@ build_programs() {
     say "building (log: $root/target/build.log)"
     run_maven package
     touch "$tracker_build_stamp" "$agent_jar" # Maven does not rewrite an unchanged jar
-    unpack_tracker
+    extract_tracker
 }
 
 # has_changed MODULE STAMP
@@ -62,12 +68,26 @@ build_if_stale() {
             tracker | store) [ -f "$executable_tracker_jar" ] || [ -f "$unpacked_tracker_jar" ] ;;
             *) [ -f "$agent_jar" ] ;;
         esac || die "not built yet, and FILESWARM_NO_BUILD is set: run 'fileswarm build'"
-    elif [ ! -f "$executable_tracker_jar" ] || [ ! -f "$agent_jar" ]; then
+    elif ! is_built || have_sources_changed || [ -h "$build_lock" ]; then # a jar that is being written looks new
+        in_turn build_if_still_stale
+    fi
+}
+
+build_if_still_stale() {
+    if ! is_built; then
         build_programs
-    elif has_changed tracker-service "$tracker_build_stamp" || has_changed peer-agent "$agent_jar"; then
+    elif have_sources_changed; then
         say "sources have changed since the last build"
         build_programs
     fi
+}
+
+is_built() {
+    [ -f "$executable_tracker_jar" ] && [ -f "$agent_jar" ]
+}
+
+have_sources_changed() {
+    has_changed tracker-service "$tracker_build_stamp" || has_changed peer-agent "$agent_jar"
 }
 
 is_tracker_unpacked() {
@@ -75,7 +95,11 @@ is_tracker_unpacked() {
 }
 
 unpack_tracker() {
-    if [ ! -f "$executable_tracker_jar" ] || [ ! -f "$agent_jar" ]; then die "nothing is built yet: run 'fileswarm build'"; fi
+    if ! is_built || ! is_tracker_unpacked; then in_turn extract_tracker; fi
+}
+
+extract_tracker() {
+    is_built || die "nothing is built yet: run 'fileswarm build'"
     if is_tracker_unpacked; then return; fi
     rm -rf "${unpacked_tracker_jar%/*}"
     "$java_home/bin/java" -XX:TieredStopAtLevel=1 -Djarmode=tools -jar "$executable_tracker_jar" \

@@ -168,7 +168,7 @@ add_help() (
 # add_licences FOLDER: each program's libraries with their licences. The libraries' jars keep their own notices.
 add_licences() {
     # Maven finds the protocol module only after the compile phase, which therefore runs empty.
-    run_maven compile license:add-third-party -Dmaven.main.skip -Dmaven.resources.skip -Dmdep.skip
+    in_turn run_maven compile license:add-third-party -Dmaven.main.skip -Dmaven.resources.skip -Dmdep.skip
     mkdir "$1/share/doc/fileswarm/licences"
     cp "$root/peer-agent/target/THIRD-PARTY.txt" "$1/share/doc/fileswarm/licences/agent-libraries.txt"
     cp "$root/tracker-service/target/THIRD-PARTY.txt" "$1/share/doc/fileswarm/licences/tracker-libraries.txt"

@@ -83,26 +83,12 @@ train_caches() {
     fi
     locate_user_caches || die "there is no folder for the caches: set HOME or FILESWARM_CACHE_DIR"
     mkdir -p "$cache_folder" || die "cannot create $cache_folder: set FILESWARM_CACHE_DIR to a writable folder"
-    lock_training
+    with_lock "$cache_folder/lock" training train_missing_caches
+}
+
+train_missing_caches() {
     if has_all_caches; then return; fi
     # Folders of other installations may be abandoned. One that is still in use is trained again.
     find "$cache_root" -maxdepth 1 -type d -name 'aot-[0-9]*' -mtime +90 -exec rm -rf {} +
     "$lib/train" "$java_home" "$agent_jar" "$tracker_jar" "$cache_folder"
-}
-
-# The lock is a symbolic link whose target is the holder's pid.
-lock_training() {
-    lock=$cache_folder/lock
-    waiting=
-    until ln -s $$ "$lock" 2>/dev/null; do
-        holder=$(readlink "$lock") || { ln -s $$ "$lock" && break; } || die "cannot create $lock"
-        if is_running "$holder" train; then
-            [ -n "$waiting" ] || say "waiting for the training that process $holder runs"
-            waiting=1
-            sleep 1
-        else
-            rm -f "$lock"
-        fi
-    done
-    trap 'rm -f "$lock"' EXIT
 }

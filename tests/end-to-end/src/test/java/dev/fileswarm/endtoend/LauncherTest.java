@@ -1,5 +1,6 @@
 package dev.fileswarm.endtoend;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -149,6 +150,39 @@ class LauncherTest {
             assertThat(jar).hasContent("new");
             assertThat(running).hasContent("old");
         }
+    }
+
+    @Test
+    void a_second_command_waits_for_the_build_of_the_first_and_does_not_repeat_it() throws Exception {
+        // The first build ends only when another process has said that it waits, or has begun to build too.
+        Path maven = Files.writeString(folder.resolve("mvn"), """
+                #!/bin/sh
+                echo build >>builds
+                [ ! -e second.err ] || exit 1
+                mkdir -p peer-agent/target tracker-service/target
+                touch peer-agent/target/fileswarm-agent.jar tracker-service/target/fileswarm-tracker.jar
+                sh -c './fileswarm who >second.out 2>second.err; touch second.ended' >/dev/null 2>&1 &
+                until grep -qs 'waiting for the build' second.err || [ -e second.ended ]; do sleep 0.05; done
+                """);
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+        Files.writeString(folder.resolve("jdk/bin/java"), """
+                #!/bin/sh
+                case $* in *jarmode*) mkdir tracker-service/target/fileswarm-tracker ;; *) echo started ;; esac
+                """);
+        Files.createSymbolicLink(folder.resolve("jdk/bin/javac"), Path.of("java"));
+ Files.createSymbolicLink(Files.createDirectory(folder.resolve("target")).resolve("build.lock"), Path.of("1:a-killed-build"));
+
+        String first = "cd \"${0%/*}\" && tar -cf - fileswarm build/programs.sh packaging/lib | tar -C FOLDER -xf -"
+                + " && cd FOLDER && PATH=FOLDER:$PATH FILESWARM_NO_BUILD= exec ./fileswarm who";
+        fileswarm
+                .through("sh", "-c", first.replace("FOLDER", folder.toString()))
+                .run()
+                .expect(0);
+
+        await().until(() -> Files.exists(folder.resolve("second.ended")));
+        assertThat(folder.resolve("second.err")).content().contains("waiting for the build that process");
+        assertThat(folder.resolve("second.out")).hasContent("started");
+        assertThat(folder.resolve("builds")).hasContent("build");
     }
 
     private String options(String... arguments) {
