@@ -1,10 +1,5 @@
 package dev.fileswarm.agent;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -14,10 +9,15 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.StringEntry;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A direct call to the operating system works on Linux, and fails or does nothing elsewhere. */
@@ -63,8 +63,9 @@ class PlatformArchitectureTest {
         linked.remove("statx"); // linked only where it exists
 
         assertThat(String.join(" ", linked))
-                .isEqualTo("close closedir dirfd execv fclose fileno flock fopen ioctl kill lgetxattr lseek lsetxattr open opendir pipe"
-                        + " posix_fadvise socket statvfs symlink sync_file_range syncfs syscall waitpid");
+                .isEqualTo(
+                        "close closedir dirfd execv fclose fileno flock fopen ioctl kill lgetxattr lseek lsetxattr open opendir pipe"
+                                + " posix_fadvise socket statvfs symlink sync_file_range syncfs syscall waitpid");
     }
 
     @Test

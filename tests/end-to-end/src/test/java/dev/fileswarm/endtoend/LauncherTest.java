@@ -1,7 +1,7 @@
 package dev.fileswarm.endtoend;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -170,7 +170,8 @@ class LauncherTest {
                 case $* in *jarmode*) mkdir tracker-service/target/fileswarm-tracker ;; *) echo started ;; esac
                 """);
         Files.createSymbolicLink(folder.resolve("jdk/bin/javac"), Path.of("java"));
- Files.createSymbolicLink(Files.createDirectory(folder.resolve("target")).resolve("build.lock"), Path.of("1:a-killed-build"));
+        Files.createSymbolicLink(
+                Files.createDirectory(folder.resolve("target")).resolve("build.lock"), Path.of("1:a-killed-build"));
 
         String first = "cd \"${0%/*}\" && tar -cf - fileswarm build/programs.sh packaging/lib | tar -C FOLDER -xf -"
                 + " && cd FOLDER && PATH=FOLDER:$PATH FILESWARM_NO_BUILD= exec ./fileswarm who";

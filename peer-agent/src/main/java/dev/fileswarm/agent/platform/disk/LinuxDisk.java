@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.platform.disk;
 
-import dev.fileswarm.agent.platform.libc.Renameat2;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.fileswarm.agent.platform.libc.Libc;
+import dev.fileswarm.agent.platform.libc.Renameat2;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

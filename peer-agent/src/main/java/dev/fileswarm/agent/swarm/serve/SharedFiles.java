@@ -9,11 +9,13 @@ import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.hash.HashedFile;
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.content.store.HashedEntry;
+import dev.fileswarm.agent.content.store.MappedWrites;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
+import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
 import dev.fileswarm.protocol.content.ChunkLayout;
@@ -174,6 +176,7 @@ public final class SharedFiles implements AutoCloseable {
             throws IOException, InterruptedException {
         hashing.acquire();
         try {
+            MappedWrites.expose(path, FileIdentity.of(path).changedNanos());
             return withSha1
                     ? ContentHasher.hashWithSha1(path, layoutOf, progress)
                     : ContentHasher.hash(path, layoutOf, progress);

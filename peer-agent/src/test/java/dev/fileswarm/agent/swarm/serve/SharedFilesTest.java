@@ -16,6 +16,7 @@ import dev.fileswarm.agent.peer.transfer.FileChangedException;
 import dev.fileswarm.agent.peer.transfer.FileInDoubtException;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.platform.OnDisk;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
 import dev.fileswarm.protocol.content.BlockRun;
@@ -25,7 +26,10 @@ import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -151,6 +155,25 @@ class SharedFilesTest {
                         file, "film.mkv", ChunkLayout::standard, false, (done, total) -> hashed.incrementAndGet()))
                 .isEqualTo(entry);
         assertThat(hashed).hasValue(0);
+    }
+
+    @Test
+    @Needs(Ability.WRITEBACK_CONTROL)
+    void a_write_through_a_mapping_ends_the_serving_of_the_former_content(@TempDir(factory = OnDisk.class) Path onDisk)
+            throws Exception {
+        Path mapped = Files.write(onDisk.resolve("weights"), new byte[100_000]);
+        try (FileChannel channel = FileChannel.open(mapped, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                Arena arena = Arena.ofConfined()) {
+            MemorySegment weights = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size(), arena);
+            weights.fill((byte) 1);
+            SharedEntry former = sharedFiles.add(mapped);
+            ContentSource source = find(former.content());
+
+            weights.fill((byte) 2);
+
+            assertThatThrownBy(() -> source.blockHashes(FIRST, 0, 1)).isInstanceOf(FileInDoubtException.class);
+            assertThat(sharedFiles.add(mapped).content()).isNotEqualTo(former.content());
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.content.hash.BlockReader;
 import dev.fileswarm.agent.content.hash.Holes;
 import dev.fileswarm.agent.content.hash.ParallelMap;
+import dev.fileswarm.agent.content.store.MappedWrites;
 import dev.fileswarm.agent.content.tree.BodyRange;
 import dev.fileswarm.agent.content.tree.FileIdentityTable;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -116,6 +117,8 @@ final class SourceFiles {
         noteRead(file);
         Path location = source.locate(file.path());
         try {
+            Optional<FileIdentity> listed = listedIdentity(file);
+            if (listed.isPresent()) MappedWrites.expose(location, listed.get().changedNanos());
             return new OpenFile(file, location, FileChannel.open(location));
         } catch (IOException e) {
             throw ScanException.readFailed(location, e);

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.platform.OnDisk;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.protocol.content.TreeId;
 import java.lang.foreign.Arena;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +116,25 @@ class RescanTest extends ScanFixture {
 
         assertThat(ids).hasSize(3);
         assertThat(scan().bytesRead()).isZero();
+    }
+
+    /** The agent cannot see the mappings of another account or container, which the test imitates by deleting their record. */
+    @Test
+    @Needs(Ability.WRITEBACK_CONTROL)
+    void a_write_through_an_unseen_mapping_is_noticed(@TempDir(factory = OnDisk.class) Path onDisk) throws Exception {
+        source = onDisk;
+        Path file = Files.write(source.resolve("weights"), new byte[MIB]);
+        TreeId former;
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                Arena arena = Arena.ofConfined()) {
+            MemorySegment weights = channel.map(FileChannel.MapMode.READ_WRITE, 0, MIB, arena);
+            weights.fill((byte) 1);
+            former = scan().id();
+            weights.fill((byte) 2);
+        }
+        Files.delete(latest.mapped());
+
+        assertThat(scan().id()).isNotEqualTo(former);
     }
 
     @Test
