@@ -144,7 +144,8 @@ def record_exchanges(release: Release, url: str, tokens: dict[str, str]) -> list
 
 def dump_documents(release: Release) -> str:
     options = ["--port", "0", "--data", str(WORK / "tracker/store")]
-    with release.process(r"mongodb://127\.0\.0\.1:\d+", "store", *options) as uri, MongoClient(uri) as client:
+    uri = WORK / "tracker/store/store.uri"
+    with release.process("store listening on", "store", *options), MongoClient(uri.read_text().strip()) as client:
         database = client["fileswarm"]
         collections = {
             name: {"indexes": list(database[name].list_indexes()), "documents": list(database[name].find())}

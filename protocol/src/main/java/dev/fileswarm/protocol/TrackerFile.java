@@ -18,7 +18,9 @@ public enum TrackerFile {
     /** In {@link #STORE}, or directly in the folder of {@code fileswarm store}. */
     JOURNAL("store.journal"),
     /** Beside the {@link #JOURNAL}. */
-    JOURNAL_LOCK("store.lock");
+    JOURNAL_LOCK("store.lock"),
+    /** Beside the {@link #JOURNAL}: the connection string of {@code fileswarm store}, with its password. */
+    STORE_URI("store.uri");
 
     /** The default home of both programs, in the account's folder. */
     public static final String DEFAULT_HOME = ".fileswarm";

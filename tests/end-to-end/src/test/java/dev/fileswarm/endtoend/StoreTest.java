@@ -22,12 +22,13 @@ class StoreTest {
         }
         try (Running store = host.asProcess().start("store", "--port", "0")) {
             String uri = store.await("store listening on (mongodb://\\S+)").group(1);
-            try (Running one = tracker(host, "--mongodb", uri);
+            String file = store.await("--mongodb-file (.+)").group(1);
+            assertThat(uri).doesNotContain("@");
+            assertThat(host.asProcess().run("tracker", "--port", "0", "--management-port", "0", "--mongodb", uri).expect(1).err())
+                    .contains("--mongodb-file", "store.uri");
+            try (Running one = tracker(host, "--mongodb-file", file);
                     Running other = tracker(
-                            host,
-                            "--mongodb",
-                            uri,
-                            "--data",
+                            host, "--mongodb-file", file, "--data",
                             folder.resolve("other").toString())) {
                 for (Running tracker : new Running[] {one, other})
                     assertThat(anna.run("who", "anna", "--tracker", url(tracker))

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * A store that speaks MongoDB's wire protocol and keeps everything it has answered for, through {@code kill
  * -9} and power loss, in a journal in its data folder.
  *
- * <p>It has no login. A tracker's own store therefore has no socket, and is reached by {@link #newClient}. A store on a loopback
- * port is open to every account on this host, at {@link #connectionString()}. docs/internals/tracker.md lists what clients may use.
+ * <p>A tracker's own store has no socket, and is reached by {@link #newClient}. A store on a loopback port needs the password in
+ * {@link #connectionString()}. docs/internals/tracker.md lists what clients may use.
  */
 public final class EmbeddedStore implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedStore.class);
@@ -29,6 +29,10 @@ public final class EmbeddedStore implements AutoCloseable {
     private final Journal journal;
     private final Compactor compactor;
     private final StoreServer server;
+
+    /** Null without a socket. */
+    private final StoreLogin login;
+
     private final Thread compactorThread;
     private final CompletableFuture<IOException> ended = new CompletableFuture<>();
     private boolean closed;
@@ -69,6 +73,7 @@ public final class EmbeddedStore implements AutoCloseable {
     private EmbeddedStore(StoreFolder folder, SocketAddress address, Disk disk, long compactFromBytes)
             throws IOException {
         this.folder = folder;
+        this.login = address instanceof InetSocketAddress ? new StoreLogin(folder.path()) : null;
         AtomicLong replayed = new AtomicLong();
         JournalFile file = folder.openJournal(effect -> {
             backend.replay(effect);
@@ -86,7 +91,7 @@ public final class EmbeddedStore implements AutoCloseable {
         CommandGate gate = new CommandGate(backend, journal);
         compactor = new Compactor(backend, gate, journal, disk, folder.newJournalPath());
         try {
-            server = new StoreServer(address, backend, () -> new StoreConnection(gate, journal));
+            server = new StoreServer(address, backend, () -> new StoreConnection(gate, journal, login == null ? null : login.new Session()));
         } catch (IOException e) {
             journal.close();
             if (!(address instanceof InetSocketAddress socket)) throw e;
@@ -106,15 +111,18 @@ public final class EmbeddedStore implements AutoCloseable {
         log.info(
                 "The embedded store in {} keeps all data in memory; use MongoDB for more than about 100,000 files.",
                 folder.path());
-        if (address instanceof InetSocketAddress)
-            log.info(
-                    "It listens on {}. It has no login, so every account on this host can use it.", connectionString());
+        try {
+            if (server.address() instanceof InetSocketAddress socket) login.publish(socket.getPort());
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
     }
 
     /** For a store in this process, the host is only a label in the driver's log and metrics. */
     public String connectionString() {
         return server.address() instanceof InetSocketAddress socket
-                ? "mongodb://127.0.0.1:" + socket.getPort()
+                ? login.connectionString(socket.getPort())
                 : "mongodb://embedded.invalid";
     }
 

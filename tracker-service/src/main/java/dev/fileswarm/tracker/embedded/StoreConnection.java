@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.embedded;
 
+import java.util.Optional;
 import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.exception.MongoServerError;
 import de.bwaldvogel.mongo.exception.MongoServerException;
@@ -26,11 +27,15 @@ final class StoreConnection extends SimpleChannelInboundHandler<ClientRequest> {
     private final CommandGate gate;
     private final Journal journal;
 
+    /** Null for a client in this process. */
+    private final StoreLogin.Session login;
+
     // Event loop only.
     private int answers;
     private int withheld;
 
-    StoreConnection(CommandGate gate, Journal journal) {
+    StoreConnection(CommandGate gate, Journal journal, StoreLogin.Session login) {
+ this.login = login;
         this.gate = gate;
         this.journal = journal;
     }
@@ -61,12 +66,14 @@ final class StoreConnection extends SimpleChannelInboundHandler<ClientRequest> {
         try {
             Document query = body(request);
             String command = query.keySet().iterator().next();
+            Optional<Document> step = login == null ? Optional.empty() : login.intercept(command, query);
+            if (step.isPresent()) return new CommandGate.Outcome<>(WireAnswer.encode(request, answerId, step.get()), 0);
             return gate.run(
                     context.channel(),
                     request.getDatabaseName(),
                     command,
                     query,
-                    document -> WireAnswer.encode(request, answerId, document));
+                    document -> WireAnswer.encode(request, answerId, login == null ? document : login.complete(query, document)));
         } catch (MongoServerException e) {
             log.debug("refused a command of {}", context.channel(), e);
             failure = describe(e);

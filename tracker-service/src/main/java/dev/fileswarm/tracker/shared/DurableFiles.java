@@ -1,5 +1,7 @@
 package dev.fileswarm.tracker.shared;
 
+import dev.fileswarm.tracker.platform.FileAccess;
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.platform.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -20,6 +22,16 @@ public final class DurableFiles {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private DurableFiles() {}
+
+    /** Writes a file that only this account can read, from its first moment. */
+    public static void writePrivate(Path file, String text) throws IOException {
+        Path unfinished = Path.of(file + TrackerFile.NEW_SUFFIX);
+        FileAccess access = FileAccess.current();
+        Files.deleteIfExists(unfinished);
+        access.keepPrivate(Files.createFile(unfinished, access.privateFile()));
+        Files.writeString(unfinished, text);
+        replace(unfinished, file);
+    }
 
     /** Syncs a finished file, and puts it in the place of {@code target}, which is in the same folder. */
     public static void replace(Path finished, Path target) throws IOException {

@@ -179,7 +179,7 @@ class CompactionTest {
                         .isEqualTo(1_999));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder("store.journal", "store.lock");
+                    .containsExactlyInAnyOrder("store.journal", "store.lock", "store.uri");
         }
     }
 

@@ -289,7 +289,7 @@ class EmbeddedStoreTest {
     @Test
     void a_second_process_or_store_is_refused_the_folder() {
         try (EmbeddedStore first = EmbeddedStore.open(folder)) {
-            assertThat(first.connectionString()).startsWith("mongodb://127.0.0.1:");
+            assertThat(first.connectionString()).contains("@127.0.0.1:");
             assertThatThrownBy(() -> EmbeddedStore.open(folder))
                     .isInstanceOf(EmbeddedStoreException.class)
                     .hasMessageContaining("in use by another process")

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.embedded;
 
+import java.nio.file.Files;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +49,7 @@ public final class StoreProcess implements AutoCloseable {
                 throw new IllegalStateException("the store ended before it was ready");
             }
             Thread.ofVirtual().start(() -> lines.lines().forEach(ignored -> {}));
-            return new StoreProcess(process, line.substring(READY.length()));
+            return new StoreProcess(process, Files.readString(folder.resolve("store.uri")).strip());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -27,7 +27,7 @@ class StoreGaugesTest {
                         InetAddress.getLoopbackAddress(),
                         URI.create(store.connectionString()).getPort())));
                 TestTracker tracker =
-                        TestTracker.startOn("mongodb://127.0.0.1:" + network.port() + "/fileswarm", Map.of())) {
+                        TestTracker.startOn(store.connectionString().replaceFirst("\\d+$", network.port() + "/fileswarm"), Map.of())) {
             network.cut();
             long startNanos = System.nanoTime();
             String metrics = scrape(tracker);

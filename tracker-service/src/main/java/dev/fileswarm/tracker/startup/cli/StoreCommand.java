@@ -8,13 +8,13 @@ import picocli.CommandLine;
 @CommandLine.Command(
         name = "store",
         description = "Run the embedded store as a separate process, so that several trackers on this machine"
-                + " can share it.",
+                + " can share it. They need the file store.uri in its data folder, which has its password.",
         footer = {
             "",
             "Examples:",
             "  fileswarm store",
-            "  fileswarm tracker --mongodb mongodb://127.0.0.1:27017",
-            "  fileswarm tracker --mongodb mongodb://127.0.0.1:27017 \\",
+            "  fileswarm tracker --mongodb-file ~/.fileswarm/tracker/store/store.uri",
+            "  fileswarm tracker --mongodb-file ~/.fileswarm/tracker/store/store.uri \\",
             "      --port 8430 --management-port 8431 --data DIR"
         },
         mixinStandardHelpOptions = true,

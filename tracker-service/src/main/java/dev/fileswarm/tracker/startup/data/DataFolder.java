@@ -95,12 +95,8 @@ public record DataFolder(Path path) {
     }
 
     private static void write(Path file, String text) {
-        Path unfinished = Path.of(file + TrackerFile.NEW_SUFFIX);
         try {
-            Files.deleteIfExists(unfinished);
-            ACCESS.keepPrivate(Files.createFile(unfinished, ACCESS.privateFile()));
-            Files.writeString(unfinished, text);
-            DurableFiles.replace(unfinished, file);
+            DurableFiles.writePrivate(file, text);
         } catch (IOException e) {
             throw StartFailure.failed("cannot write " + file + ": " + StartFailures.reason(e), e);
         }

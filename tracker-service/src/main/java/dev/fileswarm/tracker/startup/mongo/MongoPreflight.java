@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.startup.mongo;
 
+import dev.fileswarm.protocol.TrackerFile;
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoException;
@@ -81,7 +82,7 @@ final class MongoPreflight implements ServerListener {
                     .formatted(credential.getUserName(), credential.getSource());
         if (failure.getCode() == UNAUTHORIZED)
             return credential == null
-                    ? "MongoDB requires a user name and password"
+                    ? "MongoDB requires a user name and password (for \"fileswarm store\", use " + MongoUri.FILE_OPTION + " with the file " + TrackerFile.STORE_URI.relativePath() + " in its folder)"
                     : "MongoDB user \"%s\" needs the readWrite role on database \"%s\""
                             .formatted(credential.getUserName(), uri.database());
         if (!(failure instanceof MongoTimeoutException))

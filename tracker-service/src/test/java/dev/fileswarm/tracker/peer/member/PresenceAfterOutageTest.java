@@ -30,7 +30,7 @@ class PresenceAfterOutageTest {
     void only_a_peer_that_stays_silent_for_a_lease_after_the_outage_is_reported_offline(@TempDir Path folder) {
         try (EmbeddedStore store = EmbeddedStore.open(folder);
                 Relay network = Relay.to(List.of(addressOf(store)));
-                TestTracker tracker = trackerBehind(network)) {
+                TestTracker tracker = trackerBehind(network, store)) {
             TestPeer alive = TestPeer.registered(tracker.api(), ALIVE.value());
             TestPeer.registered(tracker.api(), GONE.value());
             tracker.bean(Sweeper.class).sweepPresence();
@@ -63,8 +63,8 @@ class PresenceAfterOutageTest {
         return new InetSocketAddress(uri.getHost(), uri.getPort());
     }
 
-    private static TestTracker trackerBehind(Relay network) {
-        String uri = "mongodb://127.0.0.1:" + network.port() + "/fileswarm";
+    private static TestTracker trackerBehind(Relay network, EmbeddedStore store) {
+        String uri = store.connectionString().replaceFirst("\\d+$", network.port() + "/fileswarm");
         return TestTracker.startOn(uri, Map.of(), PeerTimesTest.Listening.class);
     }
 }
