@@ -17793,7 +17793,8 @@ components:
         reason:
           type: string
           description: "Why it waits or has failed. Untrusted text, which may have\
-            \ line feeds."
+            \ line feeds. Only the owner, writers, operators and the peer itself get\
+            \ what the peer has reported, here and in `health`."
         required:
           type: boolean
           description: Whether it was online or reconnecting when the rollout started.

@@ -24,11 +24,17 @@ class StoreTest {
             String uri = store.await("store listening on (mongodb://\\S+)").group(1);
             String file = store.await("--mongodb-file (.+)").group(1);
             assertThat(uri).doesNotContain("@");
-            assertThat(host.asProcess().run("tracker", "--port", "0", "--management-port", "0", "--mongodb", uri).expect(1).err())
+            assertThat(host.asProcess()
+                            .run("tracker", "--port", "0", "--management-port", "0", "--mongodb", uri)
+                            .expect(1)
+                            .err())
                     .contains("--mongodb-file", "store.uri");
             try (Running one = tracker(host, "--mongodb-file", file);
                     Running other = tracker(
-                            host, "--mongodb-file", file, "--data",
+                            host,
+                            "--mongodb-file",
+                            file,
+                            "--data",
                             folder.resolve("other").toString())) {
                 for (Running tracker : new Running[] {one, other})
                     assertThat(anna.run("who", "anna", "--tracker", url(tracker))

@@ -423,7 +423,9 @@ class TrackerPageTest {
         browser.assertPresentable("rollout-large");
 
         browser.click(".machine-cells .failed");
-        browser.await("dialog", "disk full");
+        assertThat(browser.await("dialog", "only the owner, the writers and the operator")
+                        .getText())
+                .doesNotContain("disk full");
         browser.reload();
         browser.confirm("Close");
         browser.click(".tabs a", "Failed");

@@ -91,7 +91,10 @@ public final class EmbeddedStore implements AutoCloseable {
         CommandGate gate = new CommandGate(backend, journal);
         compactor = new Compactor(backend, gate, journal, disk, folder.newJournalPath());
         try {
-            server = new StoreServer(address, backend, () -> new StoreConnection(gate, journal, login == null ? null : login.new Session()));
+            server = new StoreServer(
+                    address,
+                    backend,
+                    () -> new StoreConnection(gate, journal, login == null ? null : login.new Session()));
         } catch (IOException e) {
             journal.close();
             if (!(address instanceof InetSocketAddress socket)) throw e;

@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.embedded;
 
-import java.util.Optional;
 import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.exception.MongoServerError;
 import de.bwaldvogel.mongo.exception.MongoServerException;
@@ -10,6 +9,7 @@ import de.bwaldvogel.mongo.wire.message.MongoQuery;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ final class StoreConnection extends SimpleChannelInboundHandler<ClientRequest> {
     private int withheld;
 
     StoreConnection(CommandGate gate, Journal journal, StoreLogin.Session login) {
- this.login = login;
+        this.login = login;
         this.gate = gate;
         this.journal = journal;
     }
@@ -73,7 +73,8 @@ final class StoreConnection extends SimpleChannelInboundHandler<ClientRequest> {
                     request.getDatabaseName(),
                     command,
                     query,
-                    document -> WireAnswer.encode(request, answerId, login == null ? document : login.complete(query, document)));
+                    document -> WireAnswer.encode(
+                            request, answerId, login == null ? document : login.complete(query, document)));
         } catch (MongoServerException e) {
             log.debug("refused a command of {}", context.channel(), e);
             failure = describe(e);

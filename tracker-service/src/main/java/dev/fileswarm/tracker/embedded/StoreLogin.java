@@ -107,7 +107,8 @@ final class StoreLogin {
             if (opening == null) throw failed();
             String exchange = opening + "," + last.group(1);
             opening = null;
-            byte[] proof = hmac(crypto(() -> MessageDigest.getInstance("SHA-256").digest(clientKey)), exchange);
+            byte[] proof =
+                    hmac(crypto(() -> MessageDigest.getInstance("SHA-256").digest(clientKey)), exchange);
             for (int i = 0; i < proof.length; i++) proof[i] ^= clientKey[i];
             if (!MessageDigest.isEqual(proof, Base64.getDecoder().decode(last.group(2)))) throw failed();
             isLoggedIn = true;
@@ -123,8 +124,8 @@ final class StoreLogin {
     }
 
     private static Matcher match(Pattern message, Document query) {
-        Matcher matcher =
-                message.matcher(query.get("payload") instanceof BinData bytes ? new String(bytes.getData(), UTF_8) : "");
+        Matcher matcher = message.matcher(
+                query.get("payload") instanceof BinData bytes ? new String(bytes.getData(), UTF_8) : "");
         if (!matcher.matches()) throw failed();
         return matcher;
     }

@@ -16,8 +16,10 @@ public final class StoreRunner {
     public static void run(int port, Path dataFolder, PrintStream out) {
         try (EmbeddedStore store = EmbeddedStore.open(dataFolder, port)) {
             Runtime.getRuntime().addShutdownHook(new Thread(store::close, "store-shutdown"));
-            out.println("fileswarm store listening on " + store.connectionString().replaceFirst("//.*@", "//"));
-            out.println("start each tracker with --mongodb-file " + TrackerFile.STORE_URI.in(dataFolder.toAbsolutePath()));
+            out.println(
+                    "fileswarm store listening on " + store.connectionString().replaceFirst("//.*@", "//"));
+            out.println(
+                    "start each tracker with --mongodb-file " + TrackerFile.STORE_URI.in(dataFolder.toAbsolutePath()));
             out.flush();
             store.awaitEnd();
         }

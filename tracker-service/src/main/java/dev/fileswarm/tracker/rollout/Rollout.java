@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,8 +89,12 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
                 .toList();
     }
 
-    /** The subscribers as one reader sees them, by name. */
-    List<SubscriberView> subscriberViews(Sight sight) {
+    /**
+     * The subscribers as one reader sees them, by name.
+     *
+     * @param showsReasons selects the subscribers whose own words the reader may see
+     */
+    List<SubscriberView> subscriberViews(Sight sight, Predicate<PeerName> showsReasons) {
         Set<String> required = document.awaited();
         Set<String> canaries = new HashSet<>(document.canaries());
         Set<String> admitted = new HashSet<>(document.state().admitted());
@@ -108,7 +113,8 @@ record Rollout(CurrentTag tag, RolloutDocument document, List<Subscriber> subscr
                             isRevealed && required.contains(seen.key()),
                             isRevealed && canaries.contains(seen.key()),
                             !sight.isHidden(subscriber.peer()) && admitted.contains(seen.key()),
-                            noEligibleCanary);
+                            noEligibleCanary,
+                            showsReasons.test(seen.peer().name()));
                 })
                 .toList();
     }

@@ -134,8 +134,10 @@ class RolloutController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             Caller caller) {
         State wanted = state == null ? null : State.valueOf(state.toUpperCase(Locale.ROOT));
+        TagId id = visible(TagId.of(owner, name, tag), caller);
+        boolean controls = controls(caller, id);
         return queries.subscribers(
-                visible(TagId.of(owner, name, tag), caller), wanted, after, limit, blocks.sightOf(caller));
+                id, wanted, after, limit, blocks.sightOf(caller), peer -> controls || caller.is(peer));
     }
 
     @Operation(
@@ -197,8 +199,12 @@ class RolloutController {
         return rollout;
     }
 
+    private boolean controls(Caller caller, TagId id) {
+        return caller.operator() || access.mayWrite(caller, id.artifact());
+    }
+
     private void requireControl(Caller caller, TagId id, String verb) {
-        if (!caller.operator() && !access.mayWrite(caller, id.artifact())) {
+        if (!controls(caller, id)) {
             throw new ProblemException(
                     ErrorCode.NOT_ALLOWED,
                     "Only '" + id.artifact().owner() + "', the artifact's writers and operators can " + verb

@@ -112,9 +112,15 @@ class RolloutQueries {
     }
 
     /** By name. */
-    Page<SubscriberView> subscribers(TagId id, @Nullable State state, @Nullable String after, int limit, Sight sight) {
+    Page<SubscriberView> subscribers(
+            TagId id,
+            @Nullable State state,
+            @Nullable String after,
+            int limit,
+            Sight sight,
+            Predicate<PeerName> showsReasons) {
         String previous = Objects.requireNonNullElse(Cursor.SUBSCRIBERS.key(after), "");
-        List<SubscriberView> matching = readForPage(id, after == null).subscriberViews(sight).stream()
+        List<SubscriberView> matching = readForPage(id, after == null).subscriberViews(sight, showsReasons).stream()
                 .filter(view ->
                         (state == null || view.state() == state) && view.key().compareTo(previous) > 0)
                 .limit(limit + 1L)

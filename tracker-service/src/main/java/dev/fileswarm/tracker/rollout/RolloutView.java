@@ -172,7 +172,7 @@ public record RolloutView(
     }
 
     static RolloutView of(Rollout rollout, VersionView version, Sight sight, boolean recovering) {
-        List<SubscriberView> subscribers = rollout.subscriberViews(sight);
+        List<SubscriberView> subscribers = rollout.subscriberViews(sight, _ -> false);
         RolloutDocument document = rollout.document();
         Strategy strategy = rollout.tag().strategy();
         Counts counts = Counts.of(subscribers);

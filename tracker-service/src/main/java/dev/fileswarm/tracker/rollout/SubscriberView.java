@@ -50,7 +50,11 @@ record SubscriberView(
         @Schema(description = "The bytes that came over the network.") @Nullable
         Long bytesReceived,
 
-        @Schema(description = "Why it waits or has failed. Untrusted text, which may have line feeds.") @Nullable
+        @Schema(
+                description =
+                        "Why it waits or has failed. Untrusted text, which may have line feeds. Only the owner, writers,"
+                                + " operators and the peer itself get what the peer has reported, here and in `health`.")
+        @Nullable
         String reason,
 
         @Schema(description = "When its report last changed.") @Nullable
@@ -66,6 +70,7 @@ record SubscriberView(
         @Nullable Attachments attachments,
         @Nullable Health health) {
     private static final String NO_CANARY = "waits for a canary with a hook";
+    private static final String WITHHELD = "only the owner, the writers and the operator can see the reason";
 
     static SubscriberView of(
             Subscriber subscriber,
@@ -74,7 +79,8 @@ record SubscriberView(
             boolean required,
             boolean canary,
             boolean admitted,
-            boolean noEligibleCanary) {
+            boolean noEligibleCanary,
+            boolean showsReasons) {
         Report report = subscriber.reportIn(rollout);
         boolean online = subscriber.peer().online();
         ReportDocument stored = subscriber.stored();
@@ -82,6 +88,11 @@ record SubscriberView(
                 noEligibleCanary && report.state() == State.STAGED ? NO_CANARY : remarkOn(participant, rollout, canary);
         // Only its agent can tell whether a server still answers.
         boolean staysLive = participant.isLive() && subscriber.health() == null;
+        // A reason in any state can quote a hook, a check or a server, and with them a password.
+        String reason = showsReasons || report.reason() == null ? report.reason() : WITHHELD;
+        Health health = subscriber.health();
+        if (!showsReasons && health != null && health.reason() != null)
+            health = new Health(health.status(), health.version(), WITHHELD);
         return new SubscriberView(
                 subscriber.peer().name().value(),
                 online || staysLive || participant.is(State.FAILED) ? report.state() : State.OFFLINE,
@@ -94,13 +105,13 @@ record SubscriberView(
                 report.bytesTotal(),
                 online ? report.bytesPerSecond() : null,
                 report.bytesReceived(),
-                online && report.reason() == null ? obstacle : report.reason(),
+                online && reason == null ? obstacle : reason,
                 stored == null ? null : stored.updatedAt(),
                 subscriber.peer().site(),
                 report.bytesImported(),
                 online ? report.step() : null,
                 subscriber.attachable() ? subscriber.attachments() : null,
-                subscriber.health());
+                health);
     }
 
     private static @Nullable String remarkOn(Participant one, RolloutDocument rollout, boolean canary) {

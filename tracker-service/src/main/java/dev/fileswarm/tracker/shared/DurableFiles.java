@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.shared;
 
-import dev.fileswarm.tracker.platform.FileAccess;
 import dev.fileswarm.protocol.TrackerFile;
+import dev.fileswarm.tracker.platform.FileAccess;
 import dev.fileswarm.tracker.platform.Platform;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,10 +1,10 @@
 package dev.fileswarm.tracker.embedded;
 
-import java.nio.file.Files;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +49,8 @@ public final class StoreProcess implements AutoCloseable {
                 throw new IllegalStateException("the store ended before it was ready");
             }
             Thread.ofVirtual().start(() -> lines.lines().forEach(ignored -> {}));
-            return new StoreProcess(process, Files.readString(folder.resolve("store.uri")).strip());
+            return new StoreProcess(
+                    process, Files.readString(folder.resolve("store.uri")).strip());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

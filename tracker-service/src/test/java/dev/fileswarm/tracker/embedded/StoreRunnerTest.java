@@ -1,17 +1,17 @@
 package dev.fileswarm.tracker.embedded;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import com.mongodb.client.MongoCollection;
-import com.mongodb.MongoSecurityException;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.Files;
-import java.net.URI;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.bson.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,8 +26,10 @@ class StoreRunnerTest {
     void a_client_without_the_secret_can_neither_read_nor_write() {
         try (EmbeddedStore store = EmbeddedStore.open(folder);
                 MongoClient owner = MongoClients.create(store.connectionString());
-                MongoClient anonymous = MongoClients.create(store.connectionString().replaceFirst("//.*@", "//"));
-                MongoClient mistaken = MongoClients.create(store.connectionString().replaceFirst(":\\w+@", ":wrong@"))) {
+                MongoClient anonymous =
+                        MongoClients.create(store.connectionString().replaceFirst("//.*@", "//"));
+                MongoClient mistaken =
+                        MongoClients.create(store.connectionString().replaceFirst(":\\w+@", ":wrong@"))) {
             things(owner).insertOne(new Document("_id", 1));
 
             assertThatThrownBy(() -> things(anonymous).find().first()).hasMessageContaining("--mongodb-file");
@@ -46,8 +48,10 @@ class StoreRunnerTest {
         }
         try (EmbeddedStore store = EmbeddedStore.open(folder)) {
             assertThat(file).content().isEqualToIgnoringNewLines(store.connectionString());
-            assertThat(URI.create(store.connectionString()).getUserInfo()).isEqualTo(URI.create(first).getUserInfo());
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+            assertThat(URI.create(store.connectionString()).getUserInfo())
+                    .isEqualTo(URI.create(first).getUserInfo());
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-------");
         }
     }
 

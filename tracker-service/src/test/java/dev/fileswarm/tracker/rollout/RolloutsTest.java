@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.rollout;
 
+import static dev.fileswarm.tracker.Api.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +13,9 @@ import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.TestRollout;
 import dev.fileswarm.tracker.TestTracker;
 import dev.fileswarm.tracker.TestVersion;
+import dev.fileswarm.tracker.TestWriters;
 import dev.fileswarm.tracker.artifact.TagId;
+import dev.fileswarm.tracker.contract.ContractCheck;
 import dev.fileswarm.tracker.peer.Membership;
 import dev.fileswarm.tracker.peer.Peers;
 import java.time.Duration;
@@ -32,6 +35,40 @@ class RolloutsTest extends RolloutFixture {
     /** Another tracker on the same store. */
     TestTracker sibling() {
         return TestTracker.sharedSibling();
+    }
+
+    @Test
+    void only_the_owner_writers_the_operator_and_the_machine_itself_see_what_its_hook_and_check_printed() {
+        TestPeer web = subscriber("web");
+        TestPeer other = subscriber("other");
+        TestPeer writer = peer("writer");
+        TestRollout rollout = start(1, Map.of());
+        List<Map<String, Object>> writers = List.of(body("name", writer.name(), "key", writer.key()));
+        String artifact = TestVersion.path(ann.name(), "model");
+        ann.api()
+                .send("PUT", artifact + "/writers", TestWriters.request(ann, ann, "model", 1, writers))
+                .is(200);
+        Map<String, Object> health = body("status", "unhealthy", "version", 1, "reason", "check: hunter2");
+        rollout.report(web, "failed", "reason", "hook: hunter2", "health", health);
+        String subscribers = rollout.path() + "/subscribers";
+        Api operator = tracker().api().as(tracker().operatorToken());
+
+        for (Api entitled : List.of(ann.api(), writer.api(), web.api(), operator))
+            assertThat(entitled.get(subscribers).is(200).response().body()).contains("hook: hunter2", "check: hunter2");
+        for (Api outsider : List.of(other.api(), tracker().api())) {
+            assertThat(outsider.get(subscribers).is(200).response().body())
+                    .contains("failed", "unhealthy", "only the owner");
+            for (ContractCheck.Operation read : ContractCheck.emitted().operations()) {
+                if (!read.method().equals("GET") || read.path().endsWith("/events")) continue;
+                String path = read.path()
+                        .replace("{owner}/{name}", ann.name() + "/model")
+                        .replace("{tag}", "latest")
+                        .replaceAll("\\{\\w+}", web.name());
+                assertThat(outsider.get(path).response().body()).as(path).doesNotContain("hunter2");
+            }
+        }
+        assertThat(operator.get("/api/v1/audit?limit=1000").is(200).response().body())
+                .doesNotContain("hunter2");
     }
 
     @Test

@@ -26,8 +26,8 @@ class StoreGaugesTest {
                 Relay network = Relay.to(List.of(new InetSocketAddress(
                         InetAddress.getLoopbackAddress(),
                         URI.create(store.connectionString()).getPort())));
-                TestTracker tracker =
-                        TestTracker.startOn(store.connectionString().replaceFirst("\\d+$", network.port() + "/fileswarm"), Map.of())) {
+                TestTracker tracker = TestTracker.startOn(
+                        store.connectionString().replaceFirst("\\d+$", network.port() + "/fileswarm"), Map.of())) {
             network.cut();
             long startNanos = System.nanoTime();
             String metrics = scrape(tracker);

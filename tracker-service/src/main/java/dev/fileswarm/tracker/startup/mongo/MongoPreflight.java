@@ -1,6 +1,5 @@
 package dev.fileswarm.tracker.startup.mongo;
 
-import dev.fileswarm.protocol.TrackerFile;
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoException;
@@ -14,6 +13,7 @@ import com.mongodb.connection.ServerDescription;
 import com.mongodb.connection.ServerType;
 import com.mongodb.event.ServerDescriptionChangedEvent;
 import com.mongodb.event.ServerListener;
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.failure.StartFailures;
 import dev.fileswarm.tracker.store.StoreTimeouts;
@@ -82,7 +82,8 @@ final class MongoPreflight implements ServerListener {
                     .formatted(credential.getUserName(), credential.getSource());
         if (failure.getCode() == UNAUTHORIZED)
             return credential == null
-                    ? "MongoDB requires a user name and password (for \"fileswarm store\", use " + MongoUri.FILE_OPTION + " with the file " + TrackerFile.STORE_URI.relativePath() + " in its folder)"
+                    ? "MongoDB requires a user name and password (for \"fileswarm store\", use " + MongoUri.FILE_OPTION
+                            + " with the file " + TrackerFile.STORE_URI.relativePath() + " in its folder)"
                     : "MongoDB user \"%s\" needs the readWrite role on database \"%s\""
                             .formatted(credential.getUserName(), uri.database());
         if (!(failure instanceof MongoTimeoutException))
