@@ -167,7 +167,7 @@ class JsonPageTest {
             check(anna, "withdraw", "a.bin");
             check(anna, "logout");
             peer.join();
-            check(anna, "deregister");
+            check(anna, "deregister", "--force");
             check(anna, "join", tracker.url());
         }
         assertThat(problems).isEmpty();

@@ -291,7 +291,7 @@ class PublisherKeysTest {
             page = subscribe("ben/tool");
             out(home("old-ben"), "push", source("old"), "tool", "--wait");
         }
-        out(home("old-ben"), "deregister");
+        out(home("old-ben"), "deregister", "--force");
 
         try (Running _ = joinAndServe("ben", "ben")) {
             out(home("ben"), "offer", source("offered") + "/page");

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
@@ -37,20 +38,32 @@ public final class Leaving {
      * @return this home's name
      */
     public static PeerName begin(Invocation invocation, String named) throws IOException, InterruptedException {
-        PeerName self = invocation.member().requireName();
-        requireOwn(self, named);
+        PeerName self = requireOwn(invocation, named);
         if (stopAgent(invocation)) invocation.output().note("stopped the agent");
         return self;
     }
 
-    /** A name may be given for certainty; another's is refused. */
-    private static void requireOwn(PeerName self, String named) {
-        if (named == null || Names.parse(named).equals(self)) return;
+    /** Returns this home's name. A name may be given for certainty; another's is refused. */
+    public static PeerName requireOwn(Invocation invocation, String named) {
+        PeerName self = invocation.member().requireName();
+        if (named == null || Names.parse(named).equals(self)) return self;
         throw new CommandFailure(
                 ErrorCode.NOT_ALLOWED,
                 "this home is registered as " + self + ", not " + named,
                 "you can do this only for your own name",
                 Advice.NONE);
+    }
+
+    /** Ends the home's session until the next {@code register}, and returns whether it had one. */
+    public static boolean signOut(Invocation invocation) throws IOException {
+        SessionFile session = new SessionFile(invocation.home().file(HomeFile.SESSION));
+        // First: what finds that its token has ended would sign in again.
+        Optional<String> token = session.beginSignOut();
+        if (token.isEmpty()) return false;
+        invocation.tracker().useToken(token.get());
+        invocation.tracker().signOut();
+        session.signedOut();
+        return true;
     }
 
     /**

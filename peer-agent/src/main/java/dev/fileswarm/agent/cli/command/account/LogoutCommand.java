@@ -34,16 +34,9 @@ public final class LogoutCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, InterruptedException {
         PeerName self = Leaving.begin(invocation(), name);
-        SessionFile session = new SessionFile(home().file(HomeFile.SESSION));
-        // First: what finds that its token has ended would sign in again.
-        Optional<String> token = session.beginSignOut();
-        if (token.isPresent()) {
-            invocation().tracker().useToken(token.get());
-            invocation().tracker().signOut();
-            session.signedOut();
-        }
-        output().done(self + (token.isPresent() ? " is offline" : " was not signed in"));
-        output().result(Map.of("name", self, "wasSignedIn", token.isPresent()));
+        boolean wasSignedIn = Leaving.signOut(invocation());
+        output().done(self + (wasSignedIn ? " is offline" : " was not signed in"));
+        output().result(Map.of("name", self, "wasSignedIn", wasSignedIn));
         return ExitStatus.OK;
     }
 }
