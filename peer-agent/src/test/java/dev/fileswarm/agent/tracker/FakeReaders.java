@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.tracker;
 
+import java.util.stream.Stream;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.signing.Grant;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -73,6 +74,11 @@ final class FakeReaders {
 
     private static String saltOf(String name) {
         return Digest.sha256(name).toString().substring(0, 32);
+    }
+
+    Object add(String owner, String name, String reader) {
+        List<?> listed = lists.getOrDefault(List.of(owner, name), List.of());
+        return set(owner, name, Map.of("readers", Stream.concat(listed.stream(), Stream.of(reader)).distinct().toList()));
     }
 
     Object remove(String owner, String name, String reader) {

@@ -112,6 +112,7 @@ class MachineLifeTest {
 
         assertThat(site.resolve("current/page")).hasContent("two");
         admin("group add @canary web-1").expect(0);
+        assertThat(admin("group remove canry web-1").expect(2).err()).contains("@canary", "@web");
         await().atMost(Fileswarm.TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 admin("members --group web --site berlin").out())

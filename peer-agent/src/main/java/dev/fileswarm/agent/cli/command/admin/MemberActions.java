@@ -51,7 +51,12 @@ final class MemberActions {
             boolean isInGroup = change == Change.ADD;
             List<PeerName> changed = new ArrayList<>();
             for (PeerName name : names) {
-                if (operator.require(name).member().groups().contains(group) != isInGroup) changed.add(name);
+                List<String> groups = operator.require(name).member().groups();
+                if (groups.contains(group) != isInGroup) changed.add(name);
+                else if (!isInGroup && !groups.isEmpty() && operator.client().members(Map.of("group", group)).isEmpty())
+                    throw CommandFailure.usage(
+                            "no machine is in @" + group,
+                            "check the group's name; " + name + " is in @" + String.join(", @", groups));
             }
             for (PeerName name : names) {
                 operator.client().setInGroup(name, group, isInGroup);

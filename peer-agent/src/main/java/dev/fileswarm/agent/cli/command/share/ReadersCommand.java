@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.cli.command.share;
 
+
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
@@ -90,7 +93,7 @@ public final class ReadersCommand extends Command {
                 given.owner() == null ? given.artifact(member().requireName()).latest() : given;
         if (action == null) list(artifact);
         else if (action == Action.CONFIRM) confirm(artifact);
-        else report(artifact, agent().call(agent -> change(agent.readers(), artifact, named)));
+        else report(artifact, agent().call(agent -> change(agent, artifact, named)));
         return ExitStatus.OK;
     }
 
@@ -114,19 +117,48 @@ public final class ReadersCommand extends Command {
         report(artifact, List.of(new ReadersService.Change(list, list, /* hadPublicVersions= */ false)));
     }
 
-    private List<ReadersService.Change> change(ReadersService service, Reference artifact, List<String> named)
-            throws IOException, AgentException {
+    private List<ReadersService.Change> change(AgentService agent, Reference artifact, List<String> named)
+            throws IOException, AgentException, InterruptedException {
+        ReadersService service = agent.readers();
+        if (member().requireName().equals(artifact.owner())) {
+            if (action == Action.ADD) service.checkReplace(artifact, named);
+            else requireEndOfAccess(agent, artifact, named);
+        }
         List<ReadersService.Change> changes = new ArrayList<>();
         for (String reader : named) {
             boolean isAdding = action == Action.ADD;
             ReadersService.Change change = isAdding ? service.add(artifact, reader) : service.remove(artifact, reader);
             if (isAdding) output().note(reader + (isChanged(change) ? " is now" : " is already") + " a reader");
-            else if (!isChanged(change))
-                output().warn(reader + " was not on the list; a machine can also read through a group, or as a writer");
+            else if (!isChanged(change)) output().note(reader + " was not a reader");
             ReaderOptions.warn(change, output());
             changes.add(change);
         }
         return changes;
+    }
+
+    /** Fails if the removal would leave a named reader its access, or if a name seems to be mistyped. */
+    private static void requireEndOfAccess(AgentService agent, Reference artifact, List<String> named)
+            throws IOException, AgentException, InterruptedException {
+        Optional<List<String>> listed = agent.readers().findNames(artifact);
+        if (listed.isEmpty()) return; // the removal says that the artifact is public
+        agent.readers().checkReplace(artifact, named);
+        List<String> writers = agent.trees().writers(artifact).stream()
+                .filter(writer -> !writer.removed())
+                .map(ArtifactWriter::name)
+                .toList();
+        List<String> groups = listed.get().stream()
+                .filter(reader -> reader.startsWith("@") && named.stream().noneMatch(reader::equalsIgnoreCase))
+                .toList();
+        for (String reader : named) {
+            if (writers.stream().anyMatch(reader::equalsIgnoreCase))
+                throw CommandFailure.usage(
+                        reader + " is a writer of " + artifact + ", and writers can always read it",
+                        Advice.of("first run: ").command("writers " + ShellWord.of(artifact) + " remove " + reader));
+            if (!groups.isEmpty() && listed.get().stream().noneMatch(reader::equalsIgnoreCase))
+                throw CommandFailure.usage(
+                        reader + " is not on the list, and may read " + artifact + " through " + String.join(" or ", groups),
+                        "check the name, remove that group, or have the operator take the machine out of it");
+        }
     }
 
     private void report(Reference artifact, List<ReadersService.Change> changes) {
