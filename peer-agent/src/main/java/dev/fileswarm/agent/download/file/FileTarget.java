@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.download.file;
 
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.platform.usage.FileUsage;
+import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.Permissions;
@@ -111,19 +114,28 @@ public final class FileTarget implements JobTarget {
         }
     }
 
-    /** Fails if a folder has the target's name, or a file or link that the request does not replace. */
+    /** Fails if a folder has the target's name, a file or link that the request does not replace, or a file in use. */
     private void requireFreeName() throws AgentException, StoreException {
         Path target = request.target();
         SafeFileName.chosen(request.fileName());
         if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS))
             throw ErrorCode.FILE_EXISTS.exception(
                     target + " is a folder", "choose another name (-o NAME) or folder (--into DIR)");
+        if (request.destination().force() && isInUse(target))
+            throw ErrorCode.FILE_EXISTS.exception(
+                    "a program has " + target + " open for writing, or it has a \"-wal\" file",
+                    Advice.toRepeat("close it in that program, and repeat the command"));
         if (request.destination().force() || request instanceof FetchRequest.Chunks) return;
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS) || request.left().hasItsName()) return;
 
         throw ErrorCode.FILE_EXISTS.exception(
                 target + " already exists",
                 "choose another name (-o NAME) or folder (--into DIR), or overwrite it with --force");
+    }
+
+    private boolean isInUse(Path target) {
+        return Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)
+                && new FilesInUse(FileUsage.current(), /* base= */ null).contains(request.fileName(), target);
     }
 
     /** With {@code --force} an existing file is no error, but it may be the wanted one. Partial data takes precedence. */

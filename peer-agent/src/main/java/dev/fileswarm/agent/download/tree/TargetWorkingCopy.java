@@ -126,8 +126,7 @@ final class TargetWorkingCopy implements Closeable {
     /** Fails if the plan would lose the user's data, and names the files. */
     void requireNoConflict(UpdatePlan plan) throws AgentException, IOException {
         // This spares a person the wait for the download. The check that counts is made just before the placement.
-        if (!request.destination().force() && !request.destination().runsByItself())
-            checkWriters(plan, /* mayDefer= */ false, _ -> {});
+        if (!request.destination().runsByItself()) checkWriters(plan, /* mayDefer= */ false, _ -> {});
         if (plan.conflicts().count() == 0
                 || (request.destination().conflictLabel() != null
                         && (plan.canKeepBoth() || request.destination().runsByItself()))) return;
@@ -144,7 +143,7 @@ final class TargetWorkingCopy implements Closeable {
                         + "move those files away and update again, or add --force to discard all your changes"));
     }
 
-    /** Fails if a program is writing a file that the plan replaces. With {@code --force}, only warns. A sync defers such files. */
+    /** Fails if a program is writing a file that the plan replaces. That holds with {@code --force} too, since its later writes would be lost. A sync defers such files. */
     private void checkWriters(UpdatePlan plan, boolean mayDefer, AgentListener listener)
             throws AgentException, IOException {
         PathList inUse = plan.filesInUse(FileUsage.current(), text -> listener.on(new AgentEvent.Warning(text)));
@@ -153,15 +152,12 @@ final class TargetWorkingCopy implements Closeable {
                 && request.destination().runsByItself()
                 && checkout != null
                 && plan.defer(inUse, StandIns.MAX_BYTES)) return;
-        String files = "files in " + request.target()
-                + " that a program has open for writing, or that have a \"-wal\" file: " + inUse.names();
-        if (!request.destination().force())
-            throw DiskProblems.of(new StoreException(
-                    StoreException.Kind.EXISTS,
-                    request.target(),
-                    "the update would overwrite or remove " + files,
-                    Advice.toRepeat("close them in that program, and repeat the command")));
-        listener.on(new AgentEvent.Warning("--force replaces " + files + "; that program may damage them"));
+        throw DiskProblems.of(new StoreException(
+                StoreException.Kind.EXISTS,
+                request.target(),
+                "the update would overwrite or remove files in " + request.target()
+                        + " that a program has open for writing, or that have a \"-wal\" file: " + inUse.names(),
+                Advice.toRepeat("close them in that program, and repeat the command")));
     }
 
     /** Whether the target was a working copy of the artifact before this download. */

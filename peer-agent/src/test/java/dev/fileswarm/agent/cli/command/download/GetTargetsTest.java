@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.download;
 
+import dev.fileswarm.agent.PausedWriter;
+import java.util.List;
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -226,5 +228,30 @@ class GetTargetsTest {
 
         succeed(ben.typing("yes\n"), "get", name + ".img", "-o", mine.toString(), "--force", "--confirm-at", "50%");
         assertThat(mine).hasSameBinaryContentAs(zeros);
+    }
+
+    @Test
+    void force_replaces_no_file_that_a_program_is_writing() throws IOException {
+        get(name);
+        pushAnotherLargeFile();
+        Path offered = Files.writeString(source.resolveSibling(name + ".db"), "theirs");
+        succeed(anna, "offer", offered.toString());
+        Path mine = Files.writeString(into.resolve(offered.getFileName()), "mine");
+
+        try (PausedWriter _ = new PausedWriter(target.resolve("large"));
+                PausedWriter _ = new PausedWriter(mine)) {
+            for (String operand : List.of(name, name + ".db")) {
+                var ran = run(operand, "--force");
+                assertThat(ran.status()).as(operand).isNotZero();
+                assertThat(ran.err()).contains("open for writing", "close");
+            }
+        }
+        assertThat(target.resolve("large")).hasBinaryContent(TestTree.randomBytes(count, LARGE_BYTES));
+        assertThat(mine).hasContent("mine");
+
+        for (String operand : List.of(name, name + ".db"))
+            assertThat(run(operand, "--force").status()).isZero();
+        assertThat(target.resolve("large")).hasSameBinaryContentAs(source.resolve("large"));
+        assertThat(mine).hasContent("theirs");
     }
 }
