@@ -35,13 +35,10 @@ record PushSource(Invocation invocation, Path path, boolean isPiped) {
     /** Checks the operands, and reads nothing yet. */
     static PushSource of(Invocation invocation, Path given, @Nullable PushTarget target, ParseResult arguments) {
         Path path = invocation.surroundings().resolveForAgent(given);
-        boolean isDash = given.equals(STANDARD_INPUT);
-        if (Files.exists(path)) {
-            if (isDash) invocation.output().warn("pushing " + path + ", not standard input; rename it to push a pipe");
-            return new PushSource(invocation, path, /* isPiped= */ false);
-        }
-        if (!isDash)
+        if (!given.equals(STANDARD_INPUT)) {
+            if (Files.exists(path)) return new PushSource(invocation, path, /* isPiped= */ false);
             throw new CommandFailure(ErrorCode.FILE_NOT_FOUND, "no such file or folder: " + path, "check the path");
+        }
         for (String option : NEED_A_PATH) {
             if (arguments.hasMatchedOption(option))
                 throw CommandFailure.usage(

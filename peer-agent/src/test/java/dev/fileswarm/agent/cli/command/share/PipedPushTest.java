@@ -94,4 +94,17 @@ class PipedPushTest {
                         .err())
                 .contains("nothing is piped");
     }
+
+    @Test
+    void a_file_named_like_standard_input_is_not_published_in_its_place() throws IOException {
+        Path stray = Files.writeString(anna.home().resolveSibling("-"), "stray");
+        try {
+            succeed(anna.typing("piped"), "push", "-", "dash");
+            succeed(anna, "push", "./-", "named", "--snapshot");
+        } finally {
+            Files.delete(stray);
+        }
+        assertThat(anna.run("get", "anna/dash", "-o", "-").out()).isEqualTo("piped");
+        assertThat(anna.run("get", "anna/named", "-o", "-").out()).isEqualTo("stray");
+    }
 }
