@@ -65,7 +65,7 @@ class PrivateArtifactsTest {
         cluster = new PrivateCluster(folder);
         stranger = new RestPeer(cluster.network.trackerUrl(), "stranger", "");
         client = RestPeer.registerWithKey(cluster.network.trackerUrl(), "client", Map.of());
-        for (String machine : machines()) cluster.start(machine, "--private", REFERENCE);
+        for (String machine : machines()) cluster.start(machine, "--private", REFERENCE, "--open");
         cluster.operator.send("PUT", "/members/reader/groups/gpu", null);
         Fileswarm anna = cluster.anna;
         anna.run("push", cluster.source("other", "other"), "unrelated", "--readers", "otherreader")
@@ -322,12 +322,21 @@ class PrivateArtifactsTest {
     }
 
     @Test
+    void other_accounts_of_a_readers_machine_need_the_gateways_token() throws IOException {
+        cluster.start("shared", "--private", REFERENCE);
+        cluster.operator.send("PUT", "/members/shared/groups/gpu", null);
+
+        assertThat(cluster.gateway("shared", WEIGHTS.formatted(SECRET)).statusCode()).isEqualTo(401);
+        cluster.stop("shared");
+    }
+
+    @Test
     void an_offer_of_the_private_id_gets_nothing_from_a_copy_or_a_cache() throws IOException {
-        cluster.start("cache", "--private", REFERENCE);
+        cluster.start("cache", "--private", REFERENCE, "--open");
         cluster.operator.send("PUT", "/members/cache/groups/gpu", null);
         assertThat(cluster.gateway("cache", WEIGHTS.formatted(SECRET)).body()).isEqualTo(PrivateCluster.text("v2"));
         cluster.stop("cache");
-        cluster.start("cache", "--private", REFERENCE);
+        cluster.start("cache", "--private", REFERENCE, "--open");
         cluster.get("reader", true, REFERENCE, "--from", "cache").expect(0);
         cluster.rest("nonreader")
                 .send(

@@ -12,6 +12,9 @@ final class AccessControl {
     private static final Pattern LOOPBACK_HOST =
             Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[(::1|(0:){7}1)]", Pattern.CASE_INSENSITIVE);
 
+    /** Proxies add these. Their clients come from anywhere, though the proxy connects over loopback. */
+    private static final List<String> PROXY_HEADERS = List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
+
     private final GatewaySettings settings;
     private final String token;
     private final GuestLinks links;
@@ -29,7 +32,7 @@ final class AccessControl {
         // A page of another site must not load a file as a script or an image, with the rights of the user's address.
         exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
         if (hasToken(exchange)) return AdmittedPath.unconfined(path);
-        if (settings.needsToken()) {
+        if (settings.needsToken() || (!settings.isOpen() && isForwarded(exchange))) {
             exchange.setHeader("WWW-Authenticate", "Basic realm=\"Fileswarm gateway\", charset=\"UTF-8\"");
             throw new Refusal(
                     401,
@@ -49,6 +52,10 @@ final class AccessControl {
                     "use one of them, or send the token");
         }
         return AdmittedPath.unconfined(path);
+    }
+
+    private static boolean isForwarded(Exchange exchange) {
+        return PROXY_HEADERS.stream().anyMatch(name -> exchange.header(name).isPresent());
     }
 
     private boolean hasToken(Exchange exchange) {

@@ -50,7 +50,7 @@ final class Dispatcher extends Handler.Abstract {
     public boolean handle(Request request, Response response, Callback callback) {
         request.addIdleTimeoutListener(_ -> false); // waiting for the swarm has timeouts of its own
         try {
-            answer(new Exchange(request, response, publicUrl));
+            answer(new Exchange(request, response, publicUrl, links::isRevoked));
             callback.succeeded();
         } catch (AgentException | IOException e) {
             log.info("A response of the gateway was cut off: {}", e.getMessage());

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
+import java.util.function.Predicate;
 import dev.fileswarm.agent.gateway.http.format.Escape;
 import dev.fileswarm.agent.history.link.GuestLinkRecord;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -48,23 +49,25 @@ public final class Exchange {
     private final Request request;
     private final Response response;
     private final @Nullable String publicUrl;
+    private final Predicate<GuestLinkRecord> isRevoked;
     private final AdmittedPath path;
 
-    private Exchange(Request request, Response response, @Nullable String publicUrl, AdmittedPath path) {
+    private Exchange(Request request, Response response, @Nullable String publicUrl, Predicate<GuestLinkRecord> isRevoked, AdmittedPath path) {
         this.request = request;
         this.response = response;
         this.publicUrl = publicUrl;
+        this.isRevoked = isRevoked;
         this.path = path;
     }
 
     /** Wraps a request whose path has not been parsed yet. */
-    Exchange(Request request, Response response, @Nullable String publicUrl) {
-        this(request, response, publicUrl, AdmittedPath.unconfined(List.of()));
+    Exchange(Request request, Response response, @Nullable String publicUrl, Predicate<GuestLinkRecord> isRevoked) {
+ this(request, response, publicUrl, isRevoked, AdmittedPath.unconfined(List.of()));
     }
 
     /** Returns the same exchange with another path. */
     Exchange withPath(AdmittedPath admitted) {
-        return new Exchange(request, response, publicUrl, admitted);
+        return new Exchange(request, response, publicUrl, isRevoked, admitted);
     }
 
     /** Splits and decodes the path of the request. */
@@ -299,8 +302,10 @@ public final class Exchange {
         setHeader("Transfer-Encoding", "chunked");
     }
 
-    /** Sends part of the body. The first call sends the status and the headers. */
+    /** Sends part of the body. The first call sends the status and the headers, and later ones fail once the request's link is revoked. */
     void write(ByteBuffer bytes) throws IOException {
+        GuestLinkRecord link = link();
+        if (link != null && isCommitted() && isRevoked.test(link)) throw new IOException(link.name() + " has been revoked");
         Content.Sink.write(response, false, bytes);
     }
 

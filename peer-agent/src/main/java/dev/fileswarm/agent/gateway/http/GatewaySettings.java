@@ -95,8 +95,8 @@ public record GatewaySettings(
         return Stream.concat(Stream.of(self), trusted.stream()).toList();
     }
 
-    /** A gateway on loopback that has a public URL is behind a proxy, whose clients look local. */
+    /** A gateway on loopback that has a public URL is behind a proxy, whose clients look local. Private artifacts are not for the other accounts of this machine. */
     public boolean needsToken() {
-        return !isOpen && (!bind.isLoopbackAddress() || url != null);
+        return !isOpen && (!bind.isLoopbackAddress() || url != null || !privateArtifacts.isEmpty());
     }
 }

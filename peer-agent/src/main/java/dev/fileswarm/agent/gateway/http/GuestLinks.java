@@ -167,6 +167,11 @@ public final class GuestLinks {
         return new AdmittedPath(target, link.tree() == null ? 0 : link.root().size() - VERSION_DEPTH, link);
     }
 
+    /** A link that has merely expired is not revoked, so a download that began in time can finish. */
+    boolean isRevoked(GuestLinkRecord link) {
+        return store.find(link.id()).map(GuestLinkRecord::hasEnded).orElse(true);
+    }
+
     /** Counts a request that has been answered, if it is a link's download. Only the first is news, so that a guest cannot flood the inbox. */
     void answered(Exchange exchange) {
         GuestLinkRecord link = exchange.link();

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.gateway.http;
 
+import java.io.OutputStream;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static dev.fileswarm.agent.gateway.http.TestGateway.PATIENT;
@@ -125,6 +126,33 @@ class GatewayAccessTest {
                 TestGateway.PATIENT);
         try (TestGateway gateway = new TestGateway(agents.agent("ben"), proxied)) {
             assertThat(gateway.get(FILE).statusCode()).isEqualTo(401);
+        }
+    }
+
+    @Test
+    void needsTheTokenIfAProxyHasForwardedTheRequest() throws Exception {
+        try (TestGateway gateway = new TestGateway(anna)) {
+            String bearer = "Bearer " + Files.readString(gateway.address.tokenFile()).strip();
+            for (String name : List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")) {
+                assertThat(gateway.get(FILE, name, "unknown").statusCode()).as(name).isEqualTo(401);
+                assertThat(gateway.text(FILE, name, "unknown", "Authorization", bearer).body()).isEqualTo(TEXT);
+            }
+        }
+    }
+
+    @Test
+    void breaksOffADownloadWhoseLinkIsRevoked() throws Exception {
+        int sizeBytes = 24 << 20; // more than the sockets' buffers hold
+        agents.push(new TestTree().file("film", TestTree.randomBytes(1, sizeBytes)).writeFolder(folder.resolve("cut")), "cut");
+        try (TestGateway gateway = new TestGateway(anna)) {
+            String url = anna.gateway().link(GuestLinkRequest.ofArtifact("anna/cut/film", 600)).url();
+            try (Socket socket = gateway.connect(URI.create(url).getRawPath(), "localhost")) {
+                assertThat(TestGateway.readHead(socket)).startsWith("HTTP/1.1 200");
+
+                anna.gateway().revoke(url);
+
+                assertThat(socket.getInputStream().transferTo(OutputStream.nullOutputStream())).isLessThan(sizeBytes);
+            }
         }
     }
 
