@@ -80,10 +80,9 @@ public final class Backups {
     }
 
     private void copyFiles(BackupWriter backup) {
-        if (data.readSecret(TrackerFile.OPERATOR_TOKEN) == null)
-            LOG.warn(
-                    "No tracker has run in {}, so the backup has no TLS key. Name the tracker's folder with --data.",
-                    data.path());
+        if (uri != null && data.readSecret(TrackerFile.OPERATOR_TOKEN) == null && LastStart.in(data).cluster().isEmpty())
+            throw StartFailure.failed("no tracker has run in " + data.path()
+                    + ", so the backup would lack its TLS key; name the tracker's folder with --data");
         for (TrackerFile name : Stream.concat(SECRETS.stream(), Stream.of(TrackerFile.LAST_START))
                 .toList()) {
             String text = data.readSecret(name);

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.startup.cli;
 
+import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.TrackerProcess;
 import dev.fileswarm.tracker.startup.mongo.MongoUri;
 import dev.fileswarm.tracker.startup.options.AdvertisedAddress;
@@ -179,17 +180,13 @@ public final class TrackerCommand implements Runnable {
     public void run() {
         PathOptions.check(spec);
         TrackerOptions options = options(System.getenv());
-        if (options.mongoUri() != null && options.mongoUri().exposesPassword()) warnOfPassword();
+        if (options.mongoUri() != null && options.mongoUri().exposesPassword())
+            throw StartFailure.wrong("other accounts can see a password in --mongodb; use " + MongoUri.FILE_OPTION + " or " + MongoUri.VARIABLE);
         backups.runOnce(options)
                 .ifPresentOrElse(spec.commandLine().getOut()::println, () -> TrackerProcess.run(options));
     }
 
-    private void warnOfPassword() {
-        spec.commandLine()
-                .getErr()
-                .println("fileswarm: warning: other users can see the password in --mongodb; use "
-                        + MongoUri.FILE_OPTION + " or " + MongoUri.VARIABLE + " instead");
-    }
+    
 
     public TrackerOptions options(Map<String, String> environment) {
         return new TrackerOptions(

@@ -127,6 +127,18 @@ class BackupsTest extends BackupFixture {
     }
 
     @Test
+    void a_backup_of_a_database_needs_the_folder_with_the_trackers_keys() throws IOException {
+        byte[] before = Files.readAllBytes(file);
+        try (EmbeddedStore database = EmbeddedStore.open(folder.resolve("database"))) {
+            String uri = "--mongodb=" + database.connectionString();
+            backups("moved", uri).restore(file);
+
+            assertThatThrownBy(() -> backups("mistyped", uri).take(file, NOW)).hasMessageContaining("--data");
+        }
+        assertThat(file).hasBinaryContent(before);
+    }
+
+    @Test
     void a_damaged_backup_is_replaced() throws IOException {
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 30));
 

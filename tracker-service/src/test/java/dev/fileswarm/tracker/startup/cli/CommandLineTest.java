@@ -50,6 +50,7 @@ class CommandLineTest {
                 "tracker --limits offers-per-peer=x             | invalid limit \"offers-per-peer=x\"",
                 "tracker --limits offers-per-peer               | use NAME=N",
                 "tracker --mongodb http://localhost             | invalid MongoDB URI in --mongodb",
+                "tracker --data /nowhere --backup b --mongodb mongodb://a:pw@127.0.0.1:1 | can see a password in --mongodb; use --mongodb-file",
                 "tracker --mongodb-file missing-uri             | cannot read --mongodb-file missing-uri: no such file",
                 "tracker --mongodb mongodb://a --mongodb-file f | cannot be used together",
                 "tracker --certificate missing-c --private-key missing-k | cannot read --certificate missing-c",
