@@ -20,7 +20,7 @@ servers:
 security: [{ bearer: [] }, { basic: [] }, {}]
 tags:
   - name: read
-    description: Listing, search and download. The token is needed, except on loopback without `--url`, or with `--open`.
+    description: Listing, search and download. The token is needed, except on loopback without `--url`, `--private` or a proxy, or with `--open`.
   - name: links
     description: "`fileswarm link` prints a URL that opens one file or folder without the token."
   - name: upload

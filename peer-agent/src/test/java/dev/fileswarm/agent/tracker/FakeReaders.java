@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.tracker;
 
-import java.util.stream.Stream;
 import dev.fileswarm.protocol.content.Digest;
 import dev.fileswarm.protocol.signing.Grant;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -10,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The lists of readers and the grants of {@link FakeTracker}. Only the owner, the writers and the listed machines get a grant. Hides no artifact. */
 final class FakeReaders {
@@ -78,7 +78,14 @@ final class FakeReaders {
 
     Object add(String owner, String name, String reader) {
         List<?> listed = lists.getOrDefault(List.of(owner, name), List.of());
-        return set(owner, name, Map.of("readers", Stream.concat(listed.stream(), Stream.of(reader)).distinct().toList()));
+        return set(
+                owner,
+                name,
+                Map.of(
+                        "readers",
+                        Stream.concat(listed.stream(), Stream.of(reader))
+                                .distinct()
+                                .toList()));
     }
 
     Object remove(String owner, String name, String reader) {

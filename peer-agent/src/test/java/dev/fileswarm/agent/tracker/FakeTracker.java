@@ -329,10 +329,10 @@ public final class FakeTracker implements AutoCloseable {
     private Object answer(RecordedRequest request, List<String> path) {
         Map<String, Object> body = body(request);
         String last = path.getLast();
-        if (path.size() == 5
-                && path.get(3).equals("readers"))
-            return request.getMethod().equals("DELETE") ? readers.remove(own(request, path.get(1)).name, path.get(2), last)
-               : readers.add(own(request, path.get(1)).name, path.get(2), last);
+        if (path.size() == 5 && path.get(3).equals("readers"))
+            return request.getMethod().equals("DELETE")
+                    ? readers.remove(own(request, path.get(1)).name, path.get(2), last)
+                    : readers.add(own(request, path.get(1)).name, path.get(2), last);
         if (path.size() == 4 && path.getFirst().equals("artifacts")) {
             if (last.equals("grants")) return readers.grant(path.get(1), path.get(2), signedIn(request));
 

@@ -326,7 +326,8 @@ class PrivateArtifactsTest {
         cluster.start("shared", "--private", REFERENCE);
         cluster.operator.send("PUT", "/members/shared/groups/gpu", null);
 
-        assertThat(cluster.gateway("shared", WEIGHTS.formatted(SECRET)).statusCode()).isEqualTo(401);
+        assertThat(cluster.gateway("shared", WEIGHTS.formatted(SECRET)).statusCode())
+                .isEqualTo(401);
         cluster.stop("shared");
     }
 

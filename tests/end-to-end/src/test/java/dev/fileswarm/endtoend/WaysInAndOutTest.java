@@ -126,7 +126,8 @@ class WaysInAndOutTest {
         while (!ways.isEmpty()) {
             String name = owner + "-reader" + readers.size();
             Fileswarm home = registered(name);
-            Running agent = home.start("gateway", "--port", "0", "--cache-size", "2MiB", "--private", artifact, "--open");
+            Running agent =
+                    home.start("gateway", "--port", "0", "--cache-size", "2MiB", "--private", artifact, "--open");
             String url = agent.await("the gateway is at (http\\S+/)").group(1);
             agent.await("is online at ");
             readers.add(new Reader(name, home, url, List.of(ways.removeFirst(), ways.removeLast())));

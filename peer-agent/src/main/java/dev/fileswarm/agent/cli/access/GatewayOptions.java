@@ -97,7 +97,8 @@ public final class GatewayOptions {
     @Option(
             names = "--private",
             paramLabel = "OWNER/NAME",
-            description = "Serve this private artifact to clients with the token, which is then needed on loopback too (repeatable).")
+            description =
+                    "Serve this private artifact to clients with the token, which is then needed on loopback too (repeatable).")
     List<String> privateArtifacts = new ArrayList<>();
 
     @Option(names = "--released", description = "For a tag, serve the last good version until a new one is released.")

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.access;
 
-import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.app.daemon.HomeLock;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.app.localapi.LocalApiAddress;
@@ -8,6 +7,7 @@ import dev.fileswarm.agent.app.localapi.LocalApiClient;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.home.Home;
+import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.service.error.AgentException;

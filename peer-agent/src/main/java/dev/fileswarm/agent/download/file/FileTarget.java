@@ -1,14 +1,13 @@
 package dev.fileswarm.agent.download.file;
 
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.platform.usage.FileUsage;
-import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.content.store.Permissions;
 import dev.fileswarm.agent.content.store.SafeFileName;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.content.store.Umask;
+import dev.fileswarm.agent.content.tree.staging.FilesInUse;
 import dev.fileswarm.agent.download.partial.PartOpener;
 import dev.fileswarm.agent.download.partial.UnfinishedFiles;
 import dev.fileswarm.agent.download.transfer.DeltaTransfer;
@@ -18,6 +17,7 @@ import dev.fileswarm.agent.download.transfer.JobResult;
 import dev.fileswarm.agent.download.transfer.JobTarget;
 import dev.fileswarm.agent.download.transfer.Plans;
 import dev.fileswarm.agent.download.transfer.Transfers;
+import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.download.FetchReport;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.http;
 
-import java.util.function.Predicate;
 import dev.fileswarm.agent.gateway.http.format.Escape;
 import dev.fileswarm.agent.history.link.GuestLinkRecord;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +52,12 @@ public final class Exchange {
     private final Predicate<GuestLinkRecord> isRevoked;
     private final AdmittedPath path;
 
-    private Exchange(Request request, Response response, @Nullable String publicUrl, Predicate<GuestLinkRecord> isRevoked, AdmittedPath path) {
+    private Exchange(
+            Request request,
+            Response response,
+            @Nullable String publicUrl,
+            Predicate<GuestLinkRecord> isRevoked,
+            AdmittedPath path) {
         this.request = request;
         this.response = response;
         this.publicUrl = publicUrl;
@@ -62,7 +67,7 @@ public final class Exchange {
 
     /** Wraps a request whose path has not been parsed yet. */
     Exchange(Request request, Response response, @Nullable String publicUrl, Predicate<GuestLinkRecord> isRevoked) {
- this(request, response, publicUrl, isRevoked, AdmittedPath.unconfined(List.of()));
+        this(request, response, publicUrl, isRevoked, AdmittedPath.unconfined(List.of()));
     }
 
     /** Returns the same exchange with another path. */
@@ -305,7 +310,8 @@ public final class Exchange {
     /** Sends part of the body. The first call sends the status and the headers, and later ones fail once the request's link is revoked. */
     void write(ByteBuffer bytes) throws IOException {
         GuestLinkRecord link = link();
-        if (link != null && isCommitted() && isRevoked.test(link)) throw new IOException(link.name() + " has been revoked");
+        if (link != null && isCommitted() && isRevoked.test(link))
+            throw new IOException(link.name() + " has been revoked");
         Content.Sink.write(response, false, bytes);
     }
 

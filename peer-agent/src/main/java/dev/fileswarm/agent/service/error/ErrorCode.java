@@ -90,7 +90,7 @@ public enum ErrorCode {
     SIGNATURE_REJECTED("bad-signature", Kind.NOT_ALLOWED, "The tracker rejected a signature"),
     OPERATOR_TOKEN_REQUIRED(Kind.NOT_ALLOWED, "`admin` has no [operator token](members.md#the-operator-token)"),
     OPERATOR_TOKEN_WRONG(Kind.NOT_ALLOWED, "The tracker rejected the operator token"),
-    OWNS_ARTIFACTS(Kind.NOT_ALLOWED, "`admin remove` would delete artifacts, and needs `--force`"),
+    OWNS_ARTIFACTS(Kind.NOT_ALLOWED, "`deregister` or `admin remove` would delete artifacts, and needs `--force`"),
     TRACKER_TOO_OLD(Kind.FAILED, "The tracker must be [upgraded](../guides/upgrading.md)"),
     AGENT_TOO_OLD(Kind.NOT_ALLOWED, "This machine must be [upgraded](../guides/upgrading.md)"),
 

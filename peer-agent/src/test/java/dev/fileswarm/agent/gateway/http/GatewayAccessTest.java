@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.gateway.http;
 
-import java.io.OutputStream;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static dev.fileswarm.agent.gateway.http.TestGateway.PATIENT;
@@ -14,6 +13,7 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import dev.fileswarm.agent.service.gateway.MirrorOptions;
 import dev.fileswarm.agent.service.offer.OfferRequest;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -132,10 +132,15 @@ class GatewayAccessTest {
     @Test
     void needsTheTokenIfAProxyHasForwardedTheRequest() throws Exception {
         try (TestGateway gateway = new TestGateway(anna)) {
-            String bearer = "Bearer " + Files.readString(gateway.address.tokenFile()).strip();
+            String bearer =
+                    "Bearer " + Files.readString(gateway.address.tokenFile()).strip();
             for (String name : List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")) {
-                assertThat(gateway.get(FILE, name, "unknown").statusCode()).as(name).isEqualTo(401);
-                assertThat(gateway.text(FILE, name, "unknown", "Authorization", bearer).body()).isEqualTo(TEXT);
+                assertThat(gateway.get(FILE, name, "unknown").statusCode())
+                        .as(name)
+                        .isEqualTo(401);
+                assertThat(gateway.text(FILE, name, "unknown", "Authorization", bearer)
+                                .body())
+                        .isEqualTo(TEXT);
             }
         }
     }
@@ -143,15 +148,20 @@ class GatewayAccessTest {
     @Test
     void breaksOffADownloadWhoseLinkIsRevoked() throws Exception {
         int sizeBytes = 24 << 20; // more than the sockets' buffers hold
-        agents.push(new TestTree().file("film", TestTree.randomBytes(1, sizeBytes)).writeFolder(folder.resolve("cut")), "cut");
+        agents.push(
+                new TestTree().file("film", TestTree.randomBytes(1, sizeBytes)).writeFolder(folder.resolve("cut")),
+                "cut");
         try (TestGateway gateway = new TestGateway(anna)) {
-            String url = anna.gateway().link(GuestLinkRequest.ofArtifact("anna/cut/film", 600)).url();
+            String url = anna.gateway()
+                    .link(GuestLinkRequest.ofArtifact("anna/cut/film", 600))
+                    .url();
             try (Socket socket = gateway.connect(URI.create(url).getRawPath(), "localhost")) {
                 assertThat(TestGateway.readHead(socket)).startsWith("HTTP/1.1 200");
 
                 anna.gateway().revoke(url);
 
-                assertThat(socket.getInputStream().transferTo(OutputStream.nullOutputStream())).isLessThan(sizeBytes);
+                assertThat(socket.getInputStream().transferTo(OutputStream.nullOutputStream()))
+                        .isLessThan(sizeBytes);
             }
         }
     }

@@ -80,7 +80,9 @@ public final class Backups {
     }
 
     private void copyFiles(BackupWriter backup) {
-        if (uri != null && data.readSecret(TrackerFile.OPERATOR_TOKEN) == null && LastStart.in(data).cluster().isEmpty())
+        if (uri != null
+                && data.readSecret(TrackerFile.OPERATOR_TOKEN) == null
+                && LastStart.in(data).cluster().isEmpty())
             throw StartFailure.failed("no tracker has run in " + data.path()
                     + ", so the backup would lack its TLS key; name the tracker's folder with --data");
         for (TrackerFile name : Stream.concat(SECRETS.stream(), Stream.of(TrackerFile.LAST_START))

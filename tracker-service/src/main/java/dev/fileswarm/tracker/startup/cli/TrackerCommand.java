@@ -1,7 +1,7 @@
 package dev.fileswarm.tracker.startup.cli;
 
-import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.TrackerProcess;
+import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.mongo.MongoUri;
 import dev.fileswarm.tracker.startup.options.AdvertisedAddress;
 import dev.fileswarm.tracker.startup.options.InvitationFile;
@@ -181,12 +181,11 @@ public final class TrackerCommand implements Runnable {
         PathOptions.check(spec);
         TrackerOptions options = options(System.getenv());
         if (options.mongoUri() != null && options.mongoUri().exposesPassword())
-            throw StartFailure.wrong("other accounts can see a password in --mongodb; use " + MongoUri.FILE_OPTION + " or " + MongoUri.VARIABLE);
+            throw StartFailure.wrong("other accounts can see a password in --mongodb; use " + MongoUri.FILE_OPTION
+                    + " or " + MongoUri.VARIABLE);
         backups.runOnce(options)
                 .ifPresentOrElse(spec.commandLine().getOut()::println, () -> TrackerProcess.run(options));
     }
-
-    
 
     public TrackerOptions options(Map<String, String> environment) {
         return new TrackerOptions(

@@ -1,28 +1,28 @@
 package dev.fileswarm.agent.cli.command.account;
 
-import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.cli.command.Confirmation;
-import dev.fileswarm.agent.base.model.Count;
-import dev.fileswarm.agent.tracker.ArtifactClient;
-import dev.fileswarm.agent.tracker.http.Page;
-import picocli.CommandLine.Option;
-import java.util.List;
 import dev.fileswarm.agent.base.layout.HomeFile;
+import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Leaving;
 import dev.fileswarm.agent.cli.access.SignedOut;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.home.SessionFile;
+import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.content.store.DurableFiles;
+import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.ArtifactClient;
+import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @CommandLine.Command(
@@ -81,12 +81,14 @@ public final class DeregisterCommand extends Command {
         throw new CommandFailure(
                 ErrorCode.OWNS_ARTIFACTS,
                 effect,
-                Advice.of("to remove them, add --force; to go offline and keep them: ").command("logout"));
+                Advice.of("to remove them, add --force; to go offline and keep them: ")
+                        .command("logout"));
     }
 
     private List<ArtifactClient.Artifact> artifactsOf(PeerName self) throws IOException {
         try {
-            return member().write(tracker -> Page.all(after -> tracker.artifacts().list(null, self, null, after, Page.MAX_LIMIT)));
+            return member().write(tracker ->
+                    Page.all(after -> tracker.artifacts().list(null, self, null, after, Page.MAX_LIMIT)));
         } catch (TrackerProblemException e) {
             if (e.is(ProblemCode.UNKNOWN_PEER)) return List.of();
             throw e;

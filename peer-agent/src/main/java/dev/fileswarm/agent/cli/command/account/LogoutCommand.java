@@ -1,14 +1,11 @@
 package dev.fileswarm.agent.cli.command.account;
 
-import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Leaving;
 import dev.fileswarm.agent.cli.command.Command;
-import dev.fileswarm.agent.cli.home.SessionFile;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 

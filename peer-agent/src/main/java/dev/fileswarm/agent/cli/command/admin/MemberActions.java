@@ -53,7 +53,9 @@ final class MemberActions {
             for (PeerName name : names) {
                 List<String> groups = operator.require(name).member().groups();
                 if (groups.contains(group) != isInGroup) changed.add(name);
-                else if (!isInGroup && !groups.isEmpty() && operator.client().members(Map.of("group", group)).isEmpty())
+                else if (!isInGroup
+                        && !groups.isEmpty()
+                        && operator.client().members(Map.of("group", group)).isEmpty())
                     throw CommandFailure.usage(
                             "no machine is in @" + group,
                             "check the group's name; " + name + " is in @" + String.join(", @", groups));

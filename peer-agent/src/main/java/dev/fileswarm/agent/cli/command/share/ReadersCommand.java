@@ -1,8 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-
-import dev.fileswarm.agent.service.artifact.ArtifactWriter;
-import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
@@ -11,7 +8,9 @@ import dev.fileswarm.agent.cli.command.Command;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ReadersService;
+import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.protocol.name.Reference;
@@ -156,7 +155,8 @@ public final class ReadersCommand extends Command {
                         Advice.of("first run: ").command("writers " + ShellWord.of(artifact) + " remove " + reader));
             if (!groups.isEmpty() && listed.get().stream().noneMatch(reader::equalsIgnoreCase))
                 throw CommandFailure.usage(
-                        reader + " is not on the list, and may read " + artifact + " through " + String.join(" or ", groups),
+                        reader + " is not on the list, and may read " + artifact + " through "
+                                + String.join(" or ", groups),
                         "check the name, remove that group, or have the operator take the machine out of it");
         }
     }

@@ -1,12 +1,11 @@
 package dev.fileswarm.agent.cli.command.download;
 
-import dev.fileswarm.agent.PausedWriter;
-import java.util.List;
 import static dev.fileswarm.agent.cli.AgentHomes.succeed;
 import static dev.fileswarm.agent.content.tree.TestTree.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.PausedWriter;
 import dev.fileswarm.agent.cli.AgentHomes;
 import dev.fileswarm.agent.cli.CommandLineRunner;
 import dev.fileswarm.agent.content.store.SmallDisk;
@@ -15,7 +14,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
