@@ -1,6 +1,8 @@
 package dev.fileswarm.agent.offer;
 
+import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.WorkBudget;
+import dev.fileswarm.agent.content.hash.FileStamp;
 import dev.fileswarm.agent.content.hash.HashProgress;
 import dev.fileswarm.agent.content.store.SharedEntry;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
@@ -12,6 +14,7 @@ import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.agent.swarm.serve.FolderScan;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.swarm.serve.SharedFilesListener.Reason;
@@ -26,6 +29,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +50,14 @@ public final class Shares implements AutoCloseable {
 
     /** Outlasts the short pauses of a writer that {@link IncompleteFiles} cannot see, such as one on another machine. */
     private static final Duration QUIET = Duration.ofMillis(2_500);
+
+    /** Refuses files that must not be offered. */
+    public interface Screen {
+        Screen NONE = _ -> {};
+
+        /** @param filesByOperand the files, by the file or folder that the user has named */
+        void check(Map<Path, List<Path>> filesByOperand) throws AgentException, IOException, InterruptedException;
+    }
 
     private final SharedFiles sharedFiles;
     private final OfferSync offers;
@@ -79,14 +91,25 @@ public final class Shares implements AutoCloseable {
     }
 
     /**
-     * Hashes and offers files one after the other; what cannot be offered is told and left out. When the caller is interrupted, what
+     * Screens all files, and then hashes and offers them one after the other; what cannot be offered is told and left out. When the caller is interrupted, what
      * was not told as offered is not.
      */
-    public OfferReport offer(OfferRequest request, AgentListener listener) throws InterruptedException, AgentException {
+    public OfferReport offer(OfferRequest request, Screen screen, AgentListener listener)
+            throws InterruptedException, AgentException, IOException {
         OfferBatch batch = new OfferBatch(sharedFiles, offers, standing, listener);
+        Map<Path, List<Path>> found = new LinkedHashMap<>();
+        Map<Path, List<Path>> unoffered = new LinkedHashMap<>();
+        for (String path : request.paths()) {
+            List<Path> files = files(Path.of(path), batch);
+            found.put(Path.of(path), files);
+            List<Path> fresh =
+                    files.stream().filter(file -> !isOfferedAsItIs(file)).toList();
+            if (files.isEmpty() || !fresh.isEmpty()) unoffered.put(Path.of(path), fresh);
+        }
+        screen.check(unoffered);
         try {
             for (String path : request.paths()) {
-                List<Path> files = files(Path.of(path), batch);
+                List<Path> files = found.get(Path.of(path));
                 for (Path file : request.watch() ? finished(files) : files) {
                     add(file, request, batch);
                     batch.sendIfDue();
@@ -100,9 +123,18 @@ public final class Shares implements AutoCloseable {
             throw e;
         }
         if (request.watch()) {
-            for (String path : request.paths()) watch(Path.of(path));
+            for (String path : request.paths()) watch(Path.of(path), screen);
         }
         return batch.report();
+    }
+
+    private boolean isOfferedAsItIs(Path file) {
+        try {
+            Optional<SharedEntry> offered = sharedFiles.shared(file).filter(SharedEntry::isOffered);
+            return offered.isPresent() && offered.get().stamp().equals(FileStamp.of(file));
+        } catch (IOException e) {
+            return false; // hashing tells why
+        }
     }
 
     private static void requireUninterrupted() throws InterruptedException {
@@ -190,10 +222,24 @@ public final class Shares implements AutoCloseable {
     }
 
     /** Offers what comes into the folder from now on, and withdraws what goes. */
-    private void watch(Path folder) throws AgentException {
+    private void watch(Path folder, Screen screen) throws AgentException {
         try {
             watched.add(Map.entry(
                     folder, SharedFolder.open(sharedFiles, work, folder, QUIET, new SharedFolder.Listener() {
+                        @Override
+                        public void check(Path file) throws IOException, InterruptedException {
+                            try {
+                                screen.check(Map.of(folder, List.of(file)));
+                            } catch (Refusal e) {
+                                throw new IOException(
+                                        String.join("; ", e.texts()) + "; to offer it anyway: fileswarm offer "
+                                                + ShellWord.of(file) + " " + e.options(),
+                                        e);
+                            } catch (AgentException e) {
+                                throw new IOException(e.getMessage(), e);
+                            }
+                        }
+
                         @Override
                         public void shared(SharedEntry entry) {
                             offerQuietly(entry);

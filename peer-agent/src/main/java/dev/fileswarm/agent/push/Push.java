@@ -41,7 +41,6 @@ import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.download.TreeRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
@@ -58,7 +57,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -213,7 +211,7 @@ final class Push implements AutoCloseable {
     /** Another writer may have pushed since the review. */
     private void reviewAgain(PushReview review, ArtifactVersion current) throws AgentException, IOException {
         try {
-            review.enforceAgainst(current, this::warn);
+            review.enforceAgainst(current);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("comparing with " + current.reference());
@@ -270,7 +268,7 @@ final class Push implements AutoCloseable {
                     .ifPresent(listener::on);
     }
 
-    PushReport report(ScanResult scan, PublishedVersion published, List<PushWarning> warnings) {
+    PushReport report(ScanResult scan, PublishedVersion published, boolean isPublicAlready) {
         Path servedFrom = request.options().snapshot() ? folder.snapshot() : source;
         return new PushReport(
                 published.version(),
@@ -281,7 +279,7 @@ final class Push implements AutoCloseable {
                 scan.summary(),
                 servedFrom.toString(),
                 cached,
-                warnings,
+                isPublicAlready,
                 published.superseded(),
                 patchName
                         .filter(_ -> published.created())

@@ -11,11 +11,10 @@ import dev.fileswarm.agent.folder.served.ServedCopyFolder;
 import dev.fileswarm.agent.folder.served.StandIns;
 import dev.fileswarm.agent.folder.working.Checkout;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +58,9 @@ public interface PushSupervisor {
         return options;
     }
 
-    /** Judges the finished scan and its warnings. */
-    default void review(ScanSummary scan, List<PushWarning> warnings)
+    /** Adds its findings about the finished scan, and about the differences between the folder and its base. */
+    default void review(ScanSummary scan, Supplier<Stream<EntryPair>> changes, Review review)
             throws AgentException, IOException, InterruptedException {}
-
-    /** Judges the differences between the folder and its base. */
-    default void reviewChanges(Supplier<Stream<EntryPair>> changes) throws AgentException {}
 
     /** The versions that the folder includes although its base does not. */
     default Lineage carried() {

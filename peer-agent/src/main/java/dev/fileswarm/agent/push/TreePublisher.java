@@ -109,7 +109,8 @@ public final class TreePublisher {
                 listener,
                 /* isDryRun= */ false,
                 (folder, push, scan, review, lookups) -> {
-                    review.enforce(push::warn);
+                    review.enforce();
+                    review.publicAlready().ifPresent(push::warn);
                     push.store(scan);
                     push.checkQuotas(scan, quotas, lookups, folder.countHoldings());
                     Checkout former = review.folder().checkout();
@@ -124,6 +125,7 @@ public final class TreePublisher {
                                 : publishTo(request.readers(), request.target(), push, scan, review);
                         push.serve(scan, published);
                     }
+                    review.remember();
                     if (!request.has(Flag.MOVE))
                         history.pushed(published.version(), push.metadata().index(), scan.modes(), listener);
                     listener.on(new AgentEvent.Published(
@@ -133,7 +135,7 @@ public final class TreePublisher {
                     if (!request.readers().isEmpty() && !push.salt().equals(Optional.of(FUTURE_SALT)))
                         addReaders(request, published.version());
                     push.advise(published);
-                    return push.report(scan, published, review.warnings());
+                    return push.report(scan, published, review.publicAlready().isPresent());
                 });
     }
 
@@ -146,11 +148,13 @@ public final class TreePublisher {
                 supervisor,
                 listener,
                 /* isDryRun= */ true,
-                (_, _, scan, review, _) -> {
+                (_, push, scan, review, _) -> {
+                    review.publicAlready().ifPresent(push::warn);
                     review.folder().index().entries().forEach(entry -> entries.listed(ListedEntry.of(entry)));
                     TreeChanges.Builder changes = new TreeChanges.Builder();
                     review.folder().changes().forEach(changes::add);
-                    return new PushPreview(scan.summary(), changes.build(), review.warnings());
+                    return new PushPreview(
+                            scan.summary(), changes.build(), review.review().findings());
                 });
     }
 
@@ -184,9 +188,8 @@ public final class TreePublisher {
                         new Disclosure(privateFolders(), scanned, request),
                         new TagComparison(
                                 scanned, trees.workingCopies(), signer, formerVersions, supervisor.skipped()));
-                review.examine(lookups.current(), salt.isPresent());
-                supervisor.review(scan.summary(), review.warnings());
-                supervisor.reviewChanges(scanned::changes);
+                review.examine(lookups.current(), salt.isPresent(), supervisor.kind() != null);
+                supervisor.review(scan.summary(), scanned::changes, review.review());
                 return rest.run(folder, push, scan, review, lookups);
             }
         } catch (ScanException e) {

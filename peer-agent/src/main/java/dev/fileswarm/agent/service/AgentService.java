@@ -26,8 +26,8 @@ public interface AgentService {
     OfferReport offer(OfferRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException;
 
-    /** Offers the files of a folder, and those that come to it, until the caller is interrupted or the agent stops. */
-    void seed(String folder, SeedListener listener) throws AgentException, IOException, InterruptedException;
+    /** Offers the files of a request that watches its folder, and those that come to it, until the caller is interrupted or the agent stops. */
+    void seed(OfferRequest request, SeedListener listener) throws AgentException, IOException, InterruptedException;
 
     /** Ends offers; files are named as they are offered, by path, or by content id. */
     List<Share> withdraw(List<String> files) throws AgentException, IOException;

@@ -4,17 +4,21 @@ import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.content.tree.scan.ScanException;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
+import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.service.offer.OfferNotice;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
@@ -53,9 +57,26 @@ public record PrivateOffers(AgentService agent) {
     public record Result(PushReport push, OfferNotice notice, List<String> readers, List<String> notified) {
         /** Whether a public artifact has the file too. */
         public boolean isPublic() {
-            return !PushWarning.texts(push.warnings(), PushWarning.Kind.PUBLIC_ALREADY)
-                    .isEmpty();
+            return push.isPublicAlready();
         }
+    }
+
+    /** Reviews files and folders before the first is shared, and before a name is taken. */
+    public static void review(List<Path> paths, List<String> allowed)
+            throws AgentException, IOException, InterruptedException {
+        List<Finding> findings = new ArrayList<>();
+        for (Path path : paths) {
+            Path real = RealPaths.of(path);
+            Review review = new Review(
+                    (Files.isDirectory(real) ? real : real.resolveSibling("")).toString(), allowed, Map.of());
+            try {
+                review.addFiles(TreeScanner.dryRun(real, ScanOptions.DEFAULT, _ -> {}), /* isPrivate= */ true);
+            } catch (ScanException e) {
+                // The push reports it.
+            }
+            findings.addAll(review.findings());
+        }
+        Review.enforce("shared", findings);
     }
 
     /**
@@ -64,7 +85,7 @@ public record PrivateOffers(AgentService agent) {
      * @param path absolute
      * @param readers {@code NAME} or {@code @GROUP}; at least one
      */
-    public Result offer(Path path, List<String> readers, AgentListener listener)
+    public Result offer(Path path, List<String> readers, List<String> allowed, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         if (readers.isEmpty())
             throw ErrorCode.USAGE.exception(
@@ -72,7 +93,7 @@ public record PrivateOffers(AgentService agent) {
         Path file = requireFile(path, readers);
         String fileName = String.valueOf(file.getFileName());
         ReaderList list = findOrCreateArtifact(file, readers);
-        PushReport push = push(file, list, listener);
+        PushReport push = push(file, list, allowed, listener);
         OfferNotice notice = new OfferNotice(push.version().artifact(), OfferNames.saved(fileName));
         if (!notice.fileName().equals(fileName))
             listener.on(
@@ -85,11 +106,12 @@ public record PrivateOffers(AgentService agent) {
     }
 
     /** Pushes a file or a folder to an artifact that only this machine can read, so that a link can open it. */
-    public void shareForLinks(Path path, AgentListener listener)
+    public void shareForLinks(Path path, List<String> allowed, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         List<String> self = List.of(agent.status().name());
         Path real = Files.isDirectory(path) ? RealPaths.of(path) : requireFile(path, self);
-        push(real, findOrCreateArtifact(real, self), listener);
+        if (!isSharedForLinks(real)) review(List.of(real), allowed);
+        push(real, findOrCreateArtifact(real, self), allowed, listener);
     }
 
     public boolean isSharedForLinks(Path path) throws AgentException, IOException, InterruptedException {
@@ -105,12 +127,13 @@ public record PrivateOffers(AgentService agent) {
         return earlier.isPresent() ? earlier.get() : createArtifact(String.valueOf(path.getFileName()), readers);
     }
 
-    private PushReport push(Path path, ReaderList list, AgentListener listener)
+    private PushReport push(Path path, ReaderList list, List<String> allowed, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         return agent.trees()
                 .push(
                         PushRequest.of(path, PushTarget.parse(list.name()))
                                 .attributes(Map.of(ATTRIBUTE, "1"))
+                                .allowed(allowed)
                                 .build(),
                         listener);
     }

@@ -75,9 +75,6 @@ public interface TreesService {
     /** Returns the private artifacts that have files at or below a path, as {@code OWNER/NAME}. */
     List<ArtifactId> privateArtifactsAt(String path) throws AgentException, IOException;
 
-    /** Returns a warning for each private artifact whose files an offer of these paths would make public. */
-    List<String> offerConcerns(List<String> paths) throws AgentException, IOException;
-
     /** Returns the listed versions whose only copy is a snapshot that these words of {@code withdraw} would delete. */
     List<Reference> lastCopies(List<String> words) throws AgentException, IOException, InterruptedException;
 

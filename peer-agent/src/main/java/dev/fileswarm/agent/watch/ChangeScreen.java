@@ -16,7 +16,6 @@ import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.platform.mounts.MountTable;
 import dev.fileswarm.agent.platform.names.PathNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeScreen implements ScanScreen {
 
-    /** Bounds the memory for removed files, and the findings that a record stores. */
+    /** Bounds the memory for removed files. */
     private static final int MAX_REMEMBERED = 10_000;
 
     private final @Nullable BaseFiles base;
@@ -45,7 +44,7 @@ final class ChangeScreen implements ScanScreen {
     private final Path root;
     private final Readiness readiness;
     private final StandIns standIns;
-    private final Set<String> accepted;
+
     private final @Nullable FolderCache cache;
     private final MountTable mountTable = MountTable.current();
 
@@ -55,18 +54,13 @@ final class ChangeScreen implements ScanScreen {
     /** The reasons by path. */
     final SortedMap<String, String> unfinished = new TreeMap<>();
 
-    /** The likely secrets and restricted paths, and those among them that no person has been warned of. */
-    final Set<String> findings = new HashSet<>();
-
-    final List<String> newFindings = new ArrayList<>();
-
     /** The paths that are taken only because they are published already. */
     final Set<String> tracked = new HashSet<>();
 
     private final List<Path> removed = new ArrayList<>();
-    private final Set<String> movedAway = new HashSet<>();
+
     private TreeEntry.@Nullable File upcoming;
-    private boolean isPublished;
+
     private boolean isStalled;
 
     ChangeScreen(
@@ -75,7 +69,6 @@ final class ChangeScreen implements ScanScreen {
             boolean isSync,
             Readiness readiness,
             StandIns standIns,
-            Set<String> accepted,
             @Nullable FolderCache cache) {
         this.root = root;
         this.base = checkout == null ? null : checkout.base();
@@ -87,7 +80,7 @@ final class ChangeScreen implements ScanScreen {
         this.upcoming = baseFiles.hasNext() ? baseFiles.next() : null;
         this.readiness = readiness;
         this.standIns = standIns;
-        this.accepted = accepted;
+
         this.cache = cache;
         this.mounts = new ArrayList<>(mountTable.above(root));
     }
@@ -109,7 +102,8 @@ final class ChangeScreen implements ScanScreen {
         if ((status.kind() == FileStatus.Kind.FOLDER || mountTable.mayHaveFiles()) && mountTable.has(location))
             mounts.add(location.toString());
 
-        isPublished = former != null && base != null && base.identities().matches(former.number(), status.identity());
+        boolean isPublished =
+                former != null && base != null && base.identities().matches(former.number(), status.identity());
         boolean isChanged = status.kind() == FileStatus.Kind.FILE && !isPublished;
         // Writes through a mapping can leave the identity as it is.
         boolean isSuspect = isChanged || (isPublished && readiness.wasUnfinished(path));
@@ -130,7 +124,7 @@ final class ChangeScreen implements ScanScreen {
         if (former == null && !isEssential) return Plain.LEAVE_OUT;
         Optional<Path> standIn = former == null || isEssential ? Optional.empty() : standIns.restore(former, location);
         isStalled = standIn.isEmpty();
-        isPublished = true;
+
         return new StandIn(standIn.orElseThrow(() -> ScanException.unfinished(location, reason.get())));
     }
 
@@ -139,7 +133,7 @@ final class ChangeScreen implements ScanScreen {
         TreeEntry.File waiting = deferral.fileAt(path);
         if (waiting == null) return Plain.LEAVE_OUT;
         if (status.kind() != FileStatus.Kind.FILE) throw ScanException.changed(location);
-        isPublished = true;
+
         return new StandIn(standIns.restore(waiting, location)
                 .orElseThrow(() -> ScanException.unfinished(location, "a program has it open, and its update waits")));
     }
@@ -163,29 +157,6 @@ final class ChangeScreen implements ScanScreen {
         if (base != null && base.index().find(path).isPresent()) return true;
         fingerprint.add(path, status); // a walk knows no base, and so counts all of them
         return false;
-    }
-
-    @Override
-    public void flagged(String path, boolean isCredential) {
-        String finding = path + (isCredential ? " (a likely secret)" : " (its read access is restricted)");
-        if (!isPublished
-                && !accepted.contains(finding)
-                && newFindings.size() < MAX_REMEMBERED
-                && !hasMoved(path, finding)) newFindings.add(finding);
-        if (unfinished.containsKey(path) && !accepted.contains(finding)) return; // judged when it is finished
-        if (findings.size() < MAX_REMEMBERED || path.endsWith("/")) findings.add(finding);
-    }
-
-    /** Whether an accepted file of this name has just left its place. Like an edit of that file, this is nothing new. */
-    private boolean hasMoved(String path, String finding) {
-        String kind = finding.substring(path.length());
-        return !path.endsWith("/")
-                && accepted.stream()
-                        .filter(former -> former.endsWith(kind))
-                        .map(former -> former.substring(0, former.length() - kind.length()))
-                        .anyMatch(former -> TreePaths.name(former).equals(TreePaths.name(path))
-                                && Files.notExists(PathNames.current().locate(root, former))
-                                && movedAway.add(former));
     }
 
     /** Whether the listing has ended at an unfinished file that a version can neither lack nor keep. */

@@ -2,7 +2,6 @@ package dev.fileswarm.agent.watch;
 
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
-import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.time.Duration;
@@ -38,8 +37,7 @@ record Peak(long version, long files, long bytes, long sinceMillis) {
     Optional<String> shrinkageOf(ScanSummary scan, ArtifactId artifact, long nowMillis) {
         return isForgotten(nowMillis)
                 ? Optional.empty()
-                : ShrinkGuard.compare(scan, files, bytes, artifact + ":v" + version)
-                        .map(PushWarning::text);
+                : ShrinkGuard.compare(scan, files, bytes, artifact + ":v" + version);
     }
 
     private boolean isForgotten(long nowMillis) {

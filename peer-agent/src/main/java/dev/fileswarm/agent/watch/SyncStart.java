@@ -12,6 +12,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanException;
 import dev.fileswarm.agent.folder.working.Ancestry;
 import dev.fileswarm.agent.folder.working.KnownVersion;
 import dev.fileswarm.agent.platform.mounts.MountTable;
+import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
@@ -28,16 +29,20 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The checks and the first update of {@code sync}. {@link Watches} makes the first push, and then runs the loop. */
@@ -54,6 +59,7 @@ final class SyncStart {
     private final @Nullable ArtifactVersion version;
 
     private final SyncRole role;
+    private final List<String> allowed;
 
     /** Fails if the folder cannot be synced. */
     SyncStart(WatchParts parts, SyncRequest request, List<WatchRecord> others) throws AgentException, IOException {
@@ -61,6 +67,7 @@ final class SyncStart {
         Path path = RealPaths.ofNearest(Path.of(request.path()));
         this.parts = parts;
         this.request = request;
+        this.allowed = new ArrayList<>(request.allowed());
         this.settings = new WatchRecord.Settings(
                 path.toString(),
                 tag.artifact(),
@@ -181,6 +188,32 @@ final class SyncStart {
         return files.get();
     }
 
+    /** Reviews the files that a merge would publish, before it changes the folder. What concerns the tag is left to the first push. */
+    void reviewMerge(AgentListener listener) throws AgentException, IOException, InterruptedException {
+        if (version == null
+                || role == SyncRole.READER
+                || !hasFiles()
+                || !request.keepsBoth()
+                || ancestry().isPresent()) return;
+        PushRequest dry = PushRequest.of(settings.folder(), request.target())
+                .attributes(SyncMark.AUTOMATIC.attributes())
+                .allowed(Stream.of(Kind.STALE, Kind.EMPTY).map(Kind::word).toList())
+                .build();
+        List<Finding> found = parts.publisher()
+                .preview(dry, PushSupervisor.NONE, _ -> {}, listener)
+                .findings();
+        if (found.isEmpty()) return;
+        List<String> all =
+                Stream.concat(dry.allowed().stream(), allowed.stream()).toList();
+        Review.enforce(
+                "synced",
+                parts.publisher()
+                        .preview(dry.toBuilder().allowed(all).build(), PushSupervisor.NONE, _ -> {}, listener)
+                        .findings());
+        // The merge changes the findings' texts, so they would no longer match a person's yes.
+        found.forEach(finding -> allowed.add(finding.kind().word()));
+    }
+
     /** Brings the folder to the tag's version, and returns the sync's record as it is before the first push. Null for a new artifact. */
     @Nullable
     WatchRecord receive(@Nullable WatchRecord former, SyncReceiver.Saver saver, AgentListener listener)
@@ -210,7 +243,6 @@ final class SyncStart {
                 version.tree(),
                 version.body(),
                 0,
-                Set.of(),
                 MountTable.current().above(settings.folder()));
         return new WatchRecord(
                 WatchRecord.FORMAT,
@@ -252,6 +284,7 @@ final class SyncStart {
     PushRequest firstPush() {
         PushRequest.Builder push = PushRequest.of(settings.folder(), request.target())
                 .watchKeep(settings.keep())
+                .allowed(allowed)
                 .attributes(SyncMark.AUTOMATIC.attributes());
         if (version != null) return push.flag(PushRequest.Flag.IF_CURRENT).build();
         return push.readers(

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +108,8 @@ record WatchRecord(
             List<String> exclude = Stream.concat(
                             options.exclude().stream()
                                     .filter(pattern ->
-                                            !request.options().exclude().contains(pattern)),
+                                            !request.options().exclude().contains(pattern)
+                                                    && !request.dropsPattern(pattern)),
                             request.options().exclude().stream())
                     .toList();
             return new Settings(
@@ -132,12 +132,11 @@ record WatchRecord(
                     .build();
         }
 
-        /** A push that any concern stops. */
+        /** A push that allows nothing new. */
         PushRequest request() {
             return PushRequest.of(
                             folder(), PushTarget.parse(artifact + ":" + tag).withStrategy(strategy))
                     .options(options)
-                    .accepted(List.of())
                     .build();
         }
 
@@ -176,11 +175,9 @@ record WatchRecord(
      * What the last push has published and found.
      *
      * @param fingerprint see {@code FolderFingerprint}
-     * @param findings what a person has been warned of already
      * @param mounts the mount points above and in the folder
      */
-    record LastPush(
-            long version, TreeId tree, ContentId body, long fingerprint, Set<String> findings, List<String> mounts) {}
+    record LastPush(long version, TreeId tree, ContentId body, long fingerprint, List<String> mounts) {}
 
     WatchRecord holding(long nowMillis) {
         return new WatchRecord(format, settings, last, made, peak == null ? null : peak.holding(nowMillis), sync);
@@ -202,8 +199,8 @@ record WatchRecord(
 
     /** The record of a sync whose folder has received a version. */
     WatchRecord basedOn(ArtifactVersion version) {
-        LastPush base = new LastPush(
-                version.number(), version.tree(), version.body(), last.fingerprint(), last.findings(), last.mounts());
+        LastPush base =
+                new LastPush(version.number(), version.tree(), version.body(), last.fingerprint(), last.mounts());
         return new WatchRecord(format, settings, base, made, peak, sync);
     }
 

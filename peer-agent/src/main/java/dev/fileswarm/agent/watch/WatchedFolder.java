@@ -19,6 +19,7 @@ import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.DiskProblems;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -305,17 +306,21 @@ final class WatchedFolder implements AutoCloseable {
             return WatchMachine.Outcome.BUSY;
         }
         push.listing().ifPresent(this::remember);
-        boolean isEmptied = failure.is(ErrorCode.EMPTY_PUSH);
-        if (isEmptied || failure.is(ErrorCode.UNSAFE_PUSH) || failure.is(ErrorCode.NOT_CONFIRMED)) {
-            hold = failure.reworded(
-                    failure.getMessage(),
-                    Advice.of("to push the folder as it is: ")
-                            .command(record.settings().command() + (isEmptied ? " --allow-empty" : "")));
+        if (failure instanceof Refusal || failure.is(ErrorCode.UNSAFE_PUSH)) {
+            hold = holdFor(failure);
             keepPeak();
             return WatchMachine.Outcome.REFUSED;
         }
         hold = failure;
         return push.hasBegunToRead() ? WatchMachine.Outcome.FAILED : WatchMachine.Outcome.BLOCKED;
+    }
+
+    /** No command has failed, so the advice names the whole one that releases the watch. */
+    private AgentException holdFor(AgentException failure) {
+        Advice release = Advice.of("to push the folder as it is: ")
+                .command(record.settings().command());
+        if (!(failure instanceof Refusal refusal)) return failure.reworded(failure.getMessage(), release);
+        return refusal.reworded(refusal.reasons(), release.and(" " + refusal.options()));
     }
 
     private void keepPeak() {

@@ -1,12 +1,9 @@
 package dev.fileswarm.agent.watch;
 
 import dev.fileswarm.agent.artifact.Lineage;
-import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.EntryPair;
-import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
@@ -25,12 +22,12 @@ import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushWarning;
-import dev.fileswarm.agent.service.artifact.PushWarning.Kind;
 import dev.fileswarm.agent.service.artifact.SyncChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Review;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -40,12 +37,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One push of a watched folder. Unless a person has asked for it, anything that a person would be warned of stops it. Not thread-safe. */
+/** One push of a watched folder. A finding of the review holds the watch. Not thread-safe. */
 final class WatchedPush implements PushSupervisor {
 
     private final WatchParts parts;
@@ -118,12 +114,7 @@ final class WatchedPush implements PushSupervisor {
                         settings.keep(),
                         settings.link()),
                 new WatchRecord.LastPush(
-                        version.number(),
-                        version.tree(),
-                        version.body(),
-                        found.fingerprint.value(),
-                        found.findings,
-                        found.mounts),
+                        version.number(), version.tree(), version.body(), found.fingerprint.value(), found.mounts),
                 made,
                 peak().filter(_ -> !readiness.isByHand())
                         .map(peak -> peak.after(version, System.currentTimeMillis()))
@@ -169,7 +160,8 @@ final class WatchedPush implements PushSupervisor {
     @Override
     public ScanOptions prepare(ScanOptions options, @Nullable Checkout checkout, StandIns standIns)
             throws AgentException {
-        if (checkout == null && !readiness.isByHand()) throw refusal("the home has lost the folder's record");
+        if (checkout == null && !readiness.isByHand())
+            throw ErrorCode.UNSAFE_PUSH.exception("the home has lost the folder's record", Advice.NONE);
         wasUpdated = former != null
                 && checkout != null
                 && !checkout.version()
@@ -177,7 +169,7 @@ final class WatchedPush implements PushSupervisor {
                         .equals(Optional.of(former.last().tree()));
         if (sync() != null && checkout != null) examineBase(checkout);
         if (wasUpdated && cache != null) cache.clear(); // the events of the update may still be on their way
-        screen = new ChangeScreen(settings.folder(), checkout, sync() != null, readiness, standIns, accepted(), cache);
+        screen = new ChangeScreen(settings.folder(), checkout, sync() != null, readiness, standIns, cache);
         return options.withoutEditorFiles().withScreen(screen);
     }
 
@@ -207,49 +199,37 @@ final class WatchedPush implements PushSupervisor {
     }
 
     @Override
-    public void review(ScanSummary scan, List<PushWarning> all)
+    public void review(ScanSummary scan, Supplier<Stream<EntryPair>> all, Review review)
             throws AgentException, IOException, InterruptedException {
-        ChangeScreen found = Objects.requireNonNull(screen);
         isListed = true;
-        List<String> warnings = new ArrayList<>(PushWarning.texts(all, Kind.COLLISION, Kind.MISSING_SHARDS));
-        found.findings.addAll(warnings);
-        if (readiness.isByHand()) return;
-
-        if (scan.lateChanges().count() > 0 && readiness.waitsForChanges())
-            throw ScanException.changed(settings.folder());
-        requireStillGone(found.removed());
-        warnings.removeAll(accepted());
-        List<String> secrets = found.newFindings;
-        if (!secrets.isEmpty())
-            warnings.add("it would publish "
-                    + Count.listed(secrets.stream().map(Printable::escaped), secrets.size(), PathList.MAX_NOTED)
-                    + "; a line in " + ScanOptions.IGNORE_FILE + " leaves a file out");
-        warnings.addAll(0, PushWarning.texts(all, Kind.CONCERN));
-        if (sync() == null)
-            PushWarning.texts(all, Kind.SHRINKAGE).stream()
-                    .findFirst()
-                    .or(() -> peak().flatMap(
-                                    peak -> peak.shrinkageOf(scan, settings.artifact(), System.currentTimeMillis())))
-                    .ifPresent(warnings::add);
-        if (!warnings.isEmpty()) throw refusal(String.join("; ", warnings));
+        if (!readiness.isByHand()) {
+            if (scan.lateChanges().count() > 0 && readiness.waitsForChanges())
+                throw ScanException.changed(settings.folder());
+            requireStillGone(Objects.requireNonNull(screen).removed());
+        }
+        SyncState sync = sync();
+        if (sync != null) reviewChanges(sync, all, review);
+        else if (!readiness.isByHand()
+                && review.findings().stream()
+                        .noneMatch(found -> found.kind() == Kind.DELETION || found.kind() == Kind.EMPTY))
+            peak().flatMap(peak -> peak.shrinkageOf(scan, settings.artifact(), System.currentTimeMillis()))
+                    .ifPresent(text -> review.add(Kind.DELETION, text, Advice.NONE));
     }
 
-    /** History undoes a small deletion, so a sync holds only for a large one. A push by hand confirms that, and starts the count again. */
-    @Override
-    public void reviewChanges(Supplier<Stream<EntryPair>> all) throws AgentException {
-        SyncState sync = sync();
-        if (sync == null) return;
+    /** History undoes a small deletion, so a sync holds only for a large one. A push by hand that allows it starts the count again. */
+    private void reviewChanges(SyncState sync, Supplier<Stream<EntryPair>> all, Review review) throws AgentException {
         Supplier<Stream<EntryPair>> own =
                 () -> all.get().filter(pair -> !deferral().has(pair.any().path()));
         TreeChanges.Builder builder = new TreeChanges.Builder();
         own.get().forEach(builder::add);
         changes = builder.build();
-        if (readiness.confirms()) return;
+
         List<TreeEntry.File> dropped = Deletions.droppedBy(own);
         deletions = sync.pushed().after(own, dropped, System.currentTimeMillis());
-        Optional<String> objection = deletions.objectionTo(
-                dropped, new Intake(parts.sync().history(), settings.artifact()), "on every machine");
-        if (objection.isPresent()) throw refusal("it " + objection.get());
+        deletions
+                .objectionTo(dropped, new Intake(parts.sync().history(), settings.artifact()), "on every machine")
+                .ifPresent(objection -> review.add(Kind.DELETION, "it " + objection, Advice.NONE));
+        if (readiness.confirms()) deletions = Deletions.NONE;
     }
 
     @Override
@@ -293,13 +273,5 @@ final class WatchedPush implements PushSupervisor {
     /** Empty after an update, since another writer has then chosen what is gone. */
     private Optional<Peak> peak() {
         return Optional.ofNullable(former).filter(_ -> !wasUpdated).map(WatchRecord::peak);
-    }
-
-    private Set<String> accepted() {
-        return former == null ? Set.of() : former.last().findings();
-    }
-
-    private static AgentException refusal(String why) {
-        return ErrorCode.UNSAFE_PUSH.exception(why, Advice.NONE);
     }
 }

@@ -23,6 +23,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * An agent's watches, at most one for each tag. They are stored in the home, and continue after a restart. Thread-safe.
  *
  * <p>Every push by hand passes here, since it may concern a watch. It stops that watch's loop, pushes with the watch's patterns, and starts
- * the loop again. The user has then seen the warnings, so this also releases a watch that they were holding.
+ * the loop again. If the user allows the findings that were holding the watch, that releases it.
  */
 public final class Watches implements AutoCloseable {
 
@@ -167,6 +168,7 @@ public final class Watches implements AutoCloseable {
         start(WatchTiming.STANDARD);
         SyncStart start = new SyncStart(parts, request, records());
         Reference tag = start.settings().target();
+        start.reviewMerge(listener);
         whilePaused(tag, stopped -> {
             WatchRecord received = start.receive(recordOf(stopped), store::save, listener);
             if (received == null)
@@ -189,8 +191,7 @@ public final class Watches implements AutoCloseable {
             if (Objects.requireNonNull(received.sync()).role() == SyncRole.READER) replace(stopped, received, Map.of());
             else pushByHand(start.firstPush(), start.settings(), stopped, received, null, listener);
         } catch (AgentException e) {
-            if (Stream.of(ErrorCode.NOT_CURRENT, ErrorCode.UNSAFE_PUSH, ErrorCode.EMPTY_PUSH)
-                    .noneMatch(e::is)) throw e;
+            if (!(e instanceof Refusal) && !e.is(ErrorCode.NOT_CURRENT)) throw e;
             listener.on(new AgentEvent.Warning("your changes are not published yet: " + e.getMessage()));
             replace(stopped, received, Map.of());
         }

@@ -9,6 +9,7 @@ import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.Folders;
+import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
@@ -17,17 +18,19 @@ import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.push.TreePublisher;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.artifact.WatchStatus;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.machine.Quota;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -200,7 +203,8 @@ class SyncGuardsTest extends SyncFixture {
         try (ScanMemory memory = new ScanMemory()) {
             PushSupervisor losingOnce = new PushSupervisor() {
                 @Override
-                public void review(ScanSummary scan, List<PushWarning> warnings) throws AgentException {
+                public void review(ScanSummary scan, Supplier<Stream<EntryPair>> changes, Review review)
+                        throws AgentException {
                     if (keptScan() == null) throw ErrorCode.NOT_CURRENT.exception("a colleague was quicker", "");
                 }
 

@@ -13,10 +13,10 @@ import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarning;
 import dev.fileswarm.agent.service.artifact.WatchStatus.State;
 import dev.fileswarm.agent.service.download.FetchOptions;
 import dev.fileswarm.agent.service.download.FetchRequest;
+import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -75,8 +75,14 @@ class WithheldBytesTest extends WatchFixture {
             boolean isHeld = isWatched && holdsBefore("marker" + step);
             assertThat(leaks()).as("%s", log).isEmpty();
             if (isWatched && !isHeld) continue;
-            List<String> warnings =
-                    PushWarning.texts(anna().push(request(), NOBODY).warnings(), PushWarning.Kind.CONCERN);
+            List<String> warnings = List.of();
+            try {
+                anna().push(request(), NOBODY);
+            } catch (Refusal refusal) {
+                assertThat(leaks()).as("%s", log).isEmpty();
+                warnings = refusal.texts();
+                anna().push(request().toBuilder().allowed(warnings).build(), NOBODY);
+            }
             List<String> leaks = leaks();
             assertThat(!warnings.isEmpty() || isHeld)
                     .as("%s for %s after %s", warnings, leaks, log)

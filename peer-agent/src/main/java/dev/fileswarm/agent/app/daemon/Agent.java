@@ -23,6 +23,7 @@ import dev.fileswarm.agent.folder.served.CacheBudget;
 import dev.fileswarm.agent.folder.served.ServedCopyChecks;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.served.WriterCleanup;
+import dev.fileswarm.agent.folder.working.OfferReview;
 import dev.fileswarm.agent.offer.ContentNames;
 import dev.fileswarm.agent.offer.LeftOffers;
 import dev.fileswarm.agent.offer.OfferSync;
@@ -281,7 +282,8 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     private Offering offering() {
-        return new Offering(held.shares(), network.duplicate());
+        return new Offering(
+                held.shares(), new OfferReview(services.trees().publisher().privateFolders()), network.duplicate());
     }
 
     private int runningDownloads() {
@@ -340,8 +342,8 @@ public final class Agent implements AgentService, AutoCloseable {
     }
 
     @Override
-    public void seed(String folder, SeedListener told) throws AgentException, IOException, InterruptedException {
-        offering().seed(folder, stopRequested, told);
+    public void seed(OfferRequest request, SeedListener told) throws AgentException, IOException, InterruptedException {
+        offering().seed(request, stopRequested, told);
     }
 
     @Override

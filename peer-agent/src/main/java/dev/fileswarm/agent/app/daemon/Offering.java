@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.daemon;
 
+import dev.fileswarm.agent.folder.working.OfferReview;
 import dev.fileswarm.agent.offer.Shares;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -9,30 +10,28 @@ import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.NullMarked;
 
 /** Performs {@code offer} and {@code seed} for a command. Thread-safe. */
 @NullMarked
-record Offering(Shares shares, DuplicateIdentity duplicate) {
+record Offering(Shares shares, OfferReview review, DuplicateIdentity duplicate) {
     OfferReport offer(OfferRequest request, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
-        OfferReport report = shares.offer(request, listener);
+        OfferReport report = shares.offer(request, files -> review.enforce(request, files), listener);
         duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
         return report;
     }
 
     /** Watches the folder until the agent stops or the caller is interrupted. */
-    void seed(String folder, CountDownLatch stop, SeedListener listener)
+    void seed(OfferRequest request, CountDownLatch stop, SeedListener listener)
             throws AgentException, IOException, InterruptedException {
-        OfferReport report = offer(
-                new OfferRequest(List.of(folder), null, null, /* sha1= */ false, /* watch= */ true), listener::on);
+        OfferReport report = offer(request, listener::on);
         try {
             listener.started(report);
             stop.await();
         } finally {
-            shares.unwatch(Path.of(folder));
+            request.paths().forEach(folder -> shares.unwatch(Path.of(folder)));
         }
     }
 }

@@ -3,7 +3,6 @@ package dev.fileswarm.agent.app.daemon;
 import dev.fileswarm.agent.artifact.Artifacts;
 import dev.fileswarm.agent.artifact.TagReading;
 import dev.fileswarm.agent.connectivity.Connectivity;
-import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.download.tree.LossWatch;
@@ -54,7 +53,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /** The agent's side of {@link TreesService}. */
@@ -139,21 +137,6 @@ record Trees(
     @Override
     public List<ArtifactId> privateArtifactsAt(String path) throws IOException {
         return Files.exists(Path.of(path)) ? publisher.privateFolders().at(RealPaths.of(Path.of(path))) : List.of();
-    }
-
-    @Override
-    public List<String> offerConcerns(List<String> paths) throws IOException {
-        Map<ArtifactId, PathList.Builder> byArtifact = new TreeMap<>();
-        for (String path : paths) {
-            for (ArtifactId artifact : privateArtifactsAt(path))
-                byArtifact
-                        .computeIfAbsent(artifact, _ -> new PathList.Builder())
-                        .add(path);
-        }
-        return byArtifact.entrySet().stream()
-                .map(entry -> "offering " + entry.getValue().build().names(PathList.MAX_NOTED)
-                        + " lets every machine read files of the private " + entry.getKey())
-                .toList();
     }
 
     @Override

@@ -99,11 +99,12 @@ record UploadFolders(
         try {
             shares.offer(
                     new OfferRequest(List.of(file.toString()), null, null, /* sha1= */ false, /* watch= */ false),
+                    Shares.Screen.NONE, // the owner has chosen to offer whatever guests send
                     event -> {
                         if (event instanceof AgentEvent.Refused refused)
                             tellOwner("cannot offer " + file + ": " + refused.message());
                     });
-        } catch (AgentException e) {
+        } catch (AgentException | IOException e) {
             tellOwner("cannot offer " + file + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -58,7 +58,7 @@ record HandedPaths(
         return new HandedPaths(
                 paths,
                 paths.isEmpty() ? AgentsOwn.NONE : agentsOwnOf(call, arguments[0]),
-                paths.isEmpty() ? null : excludeOf(call, arguments[0]));
+                paths.isEmpty() ? null : excludeOf(arguments[0]));
     }
 
     private static AgentsOwn agentsOwnOf(Call call, Object request) {
@@ -69,10 +69,10 @@ record HandedPaths(
         return isAccepted ? AgentsOwn.ANY : AgentsOwn.NONE;
     }
 
-    private static @Nullable List<String> excludeOf(Call call, Object request) {
+    private static @Nullable List<String> excludeOf(Object request) {
         if (request instanceof PushRequest push) return push.options().exclude();
         if (request instanceof FetchRequest.Tree fetch) return fetch.tree().exclude();
-        return request instanceof OfferRequest || call.name().equals("AgentService.seed") ? List.of() : null;
+        return request instanceof OfferRequest ? List.of() : null;
     }
 
     private static List<String> pathsIn(String call, @Nullable Object argument) {
@@ -90,7 +90,7 @@ record HandedPaths(
         if (argument instanceof OfferRequest offer) return offer.paths();
         if (argument instanceof Subscription subscription) return List.of(subscription.folder());
         if (argument instanceof GatewayService.Options gateway) return gateway.tlsFiles();
-        boolean takesPath = call.equals("AgentService.seed") || call.equals("TreesService.foldersAt");
+        boolean takesPath = call.equals("TreesService.foldersAt");
         return takesPath && argument instanceof String path ? List.of(path) : List.of();
     }
 

@@ -4,6 +4,8 @@ import dev.fileswarm.agent.base.model.TextValues;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Refusal;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -51,7 +53,8 @@ final class StreamFormat {
             String advice,
             String path,
             Advice.Kind adviceKind,
-            List<Advice.Command> commands) {
+            List<Advice.Command> commands,
+            List<Finding> findings) {
         Failure {
             if (kind == null || message == null || advice == null || adviceKind == null || commands == null)
                 throw new IllegalArgumentException("an incomplete error");
@@ -60,10 +63,19 @@ final class StreamFormat {
         static Failure of(AgentException e) {
             Advice advice = e.advice();
             return new Failure(
-                    e.kind(), e.code(), e.getMessage(), advice.text(), e.path(), advice.kind(), advice.commands());
+                    e.kind(),
+                    e.code(),
+                    e.getMessage(),
+                    advice.text(),
+                    e.path(),
+                    advice.kind(),
+                    advice.commands(),
+                    e instanceof Refusal refusal ? refusal.findings() : List.of());
         }
 
         AgentException toException() {
+            if (findings != null && !findings.isEmpty())
+                return new Refusal(message, new Advice(adviceKind, advice, commands), findings);
             return AgentException.relayed(kind, code, message, new Advice(adviceKind, advice, commands), path);
         }
     }

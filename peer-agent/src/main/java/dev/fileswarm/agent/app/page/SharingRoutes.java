@@ -21,6 +21,8 @@ import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -84,7 +86,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         }
     }
 
-    /** Absolute paths, and the concerns that the user has accepted. */
+    /** Absolute paths, and the texts of the findings that the user has accepted. */
     record Offer(List<String> paths, @Nullable List<String> accepted) {
         Offer {
             paths = List.copyOf(paths);
@@ -92,7 +94,10 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
     }
 
     /** Absolute paths of files, and the machines and groups that may read them. */
-    record PrivateOffer(List<String> paths, List<String> readers) {
+    record PrivateOffer(
+            List<String> paths,
+            List<String> readers,
+            @Nullable List<String> accepted) {
         PrivateOffer {
             paths = List.copyOf(paths);
             readers = List.copyOf(readers);
@@ -105,7 +110,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
     /**
      * A folder or file to publish as {@code [OWNER/]NAME[:TAG]}. Without readers, the artifact keeps those that it has.
      *
-     * @param accepted the concerns that the user has accepted; any other stops the push
+     * @param accepted the texts of the findings that the user has accepted; any other stops the push
      * @param watch whether to keep it current from now on
      */
     record Push(
@@ -180,17 +185,23 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
             throws AgentException, IOException, InterruptedException {
         List<String> paths = offer.paths();
         for (String path : paths) guard.requireReadable(FolderListing.absolute(path));
-        List<String> concerns = new ArrayList<>(agent.trees().offerConcerns(paths));
+        List<String> allowed = allowed(offer.accepted());
+        Review review = new Review(allowed);
         for (String path : paths) {
             if (Files.isDirectory(Path.of(path)))
-                concerns.add(path + " is a folder. Its files would be offered one by one, under their names alone."
-                        + " A push keeps the folder and its paths.");
+                review.add(
+                        Finding.Kind.NAME,
+                        path + " is a folder. Its files would be offered one by one, under their names alone."
+                                + " A push keeps the folder and its paths.",
+                        Advice.NONE);
         }
-        if (offer.accepted() != null) concerns.removeAll(offer.accepted());
-        concerns.forEach(concern -> listener.on(new AgentEvent.Warning(concern)));
-        if (!concerns.isEmpty())
-            throw ErrorCode.NOT_CONFIRMED.exception("nothing was offered", "confirm, or choose other files");
-        return agent.offer(new OfferRequest(paths, null, null, /* sha1= */ false, /* watch= */ false), listener);
+        review.enforce("offered");
+        return agent.offer(
+                new OfferRequest(paths, null, null, /* sha1= */ false, /* watch= */ false, allowed), listener);
+    }
+
+    private static List<String> allowed(@Nullable List<String> accepted) {
+        return Objects.requireNonNullElse(accepted, List.of());
     }
 
     /** Fails only while nothing is offered, so that the page always learns what has been shared. */
@@ -202,11 +213,18 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 throw ErrorCode.FILE_REFUSED.exception(
                         path + " is a folder", "select files, or name its readers under \"Push a folder\"");
         }
+        List<String> allowed = allowed(offer.accepted());
+        PrivateOffers.review(
+                offer.paths().stream()
+                        .map(Path::of)
+                        .filter(Files::isRegularFile)
+                        .toList(),
+                allowed);
         List<OfferedPrivately> offered = new ArrayList<>();
         for (String path : offer.paths()) {
             try {
-                PrivateOffers.Result result =
-                        new PrivateOffers(agent).offer(FolderListing.absolute(path), offer.readers(), listener);
+                PrivateOffers.Result result = new PrivateOffers(agent)
+                        .offer(FolderListing.absolute(path), offer.readers(), allowed, listener);
                 offered.add(new OfferedPrivately(
                         result.notice().fileName(),
                         result.readers(),
@@ -246,7 +264,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 .message(push.message())
                 .options(options)
                 .readers(Objects.requireNonNullElse(push.readers(), List.of()))
-                .accepted(Objects.requireNonNullElse(push.accepted(), List.of()))
+                .allowed(allowed(push.accepted()))
                 .watchKeep(Boolean.TRUE.equals(push.watch()) ? WatchStatus.DEFAULT_KEEP : null)
                 .build();
     }

@@ -30,7 +30,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record SyncRoutes(AgentService agent, PathGuard guard) {
     /** A folder to sync with {@code [OWNER/]NAME[:TAG]}. See {@link SyncRequest}. */
-    record Sync(String path, String name, List<String> writers, List<String> readers, boolean keepBoth) {
+    record Sync(
+            String path,
+            String name,
+            List<String> writers,
+            List<String> readers,
+            boolean keepBoth,
+            @Nullable List<String> accepted) {
         Sync {
             Objects.requireNonNull(path);
             Objects.requireNonNull(name);
@@ -80,7 +86,13 @@ record SyncRoutes(AgentService agent, PathGuard guard) {
         guard.requireWritable(path);
         PushTarget target =
                 UserInput.parse(() -> PushTarget.parse(sync.name()), ErrorCode.BAD_REFERENCE, "give another name");
-        return new SyncRequest(path.toString(), target, sync.writers(), sync.readers(), sync.keepBoth());
+        return new SyncRequest(
+                path.toString(),
+                target,
+                sync.writers(),
+                sync.readers(),
+                sync.keepBoth(),
+                Objects.requireNonNullElse(sync.accepted(), List.of()));
     }
 
     private WatchStatus start(SyncRequest request, AgentListener listener)

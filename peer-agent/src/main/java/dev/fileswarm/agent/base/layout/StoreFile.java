@@ -8,6 +8,8 @@ public enum StoreFile {
     PUBLIC_TREES("trees"),
     PRIVATE_TREES("private-trees"),
     WORKING_COPIES("working-copies"),
+    /** The paths that the user has allowed a review to let through. */
+    ALLOWED("allowed"),
     /** The journals of updates that are replacing files. */
     DISPLACED("displaced"),
     WATCHES("watches"),

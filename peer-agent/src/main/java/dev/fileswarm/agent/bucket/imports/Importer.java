@@ -3,8 +3,6 @@ package dev.fileswarm.agent.bucket.imports;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.TreePaths;
-import dev.fileswarm.agent.content.tree.scan.ScanOptions;
-import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.folder.working.FolderScans;
@@ -18,15 +16,16 @@ import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Refusal;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
-import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -47,14 +46,14 @@ public final class Importer {
     private final PeerName self;
     private final Path importsFolder;
     private final Path storeFolder;
-    private final boolean isStrict;
+    private final List<String> allowed;
     private final ImportListener listener;
 
     /**
      * Creates an importer for one home.
      *
      * @param importsFolder holds unfinished downloads, and should be on the file system of the store
-     * @param isStrict whether every safety warning of a push is shown, and fails the import
+     * @param allowed see {@link PushRequest#allowed}
      * @param readers see {@link PushRequest#readers}
      */
     public Importer(
@@ -62,7 +61,7 @@ public final class Importer {
             PeerName self,
             Path importsFolder,
             Path storeFolder,
-            boolean isStrict,
+            List<String> allowed,
             List<String> readers,
             ImportListener listener) {
 
@@ -72,7 +71,7 @@ public final class Importer {
         this.self = self;
         this.importsFolder = importsFolder;
         this.storeFolder = storeFolder;
-        this.isStrict = isStrict;
+        this.allowed = allowed;
         this.listener = listener;
     }
 
@@ -112,14 +111,14 @@ public final class Importer {
                 .options(new PushOptions(EXCLUDE_NOTHING, links, /* snapshot= */ true))
                 .readers(readers)
                 .flag(Flag.MOVE)
-                .flag(Flag.STRICT, isStrict);
+                .allowed(allowed);
     }
 
-    private static AgentException explain(AgentException failure) {
-        if (!failure.is(ErrorCode.UNSAFE_PUSH)) return failure;
-        return ErrorCode.UNSAFE_PUSH.exception(
-                "nothing was imported, because the files fail a safety check",
-                "fix the source or the patterns, or import without --strict; unchanged files are not downloaded again");
+    /** Refuses to let every machine read a source that has its own readers. */
+    public void reviewPrivateSource(String text) throws Refusal {
+        Review review = new Review(allowed);
+        review.add(Kind.PRIVATE, text, Advice.of("name its readers with --readers"));
+        review.enforce("imported");
     }
 
     /** Publishes the draft, and moves its files into the store. */
@@ -134,24 +133,20 @@ public final class Importer {
             PushReport pushed = trees.push(request, listener);
             TagChange.warningAbout(pushed.superseded()).ifPresent(listener::warn);
             return pushed;
-        } catch (AgentException e) {
-            throw explain(e);
+        } catch (Refusal e) {
+            throw new Refusal(
+                    "nothing was imported, because " + String.join("; ", e.texts()),
+                    Advice.of(
+                            "fix the source or the patterns; unchanged files are not downloaded again; to go on anyway, add "
+                                    + e.options()),
+                    e.findings());
         }
     }
 
-    /** Moves the target's tag to an earlier import that has all wanted files, with the checks of a push. */
-    public TagChange reuse(EarlierImports.Snapshot snapshot, PushTarget target, Scope scope)
+    /** Moves the target's tag to an earlier import that has all wanted files. They have passed a review already. */
+    public TagChange reuse(EarlierImports.Snapshot snapshot, PushTarget target)
             throws AgentException, IOException, InterruptedException {
-        ScanOptions everything = ScanOptions.DEFAULT.withExcludes(EXCLUDE_NOTHING);
-        ScanSummary files = TreeScanner.dryRun(snapshot.folder(), everything, _ -> {});
-        PushRequest request = request(snapshot.folder(), target, everything.links())
-                .flag(Flag.VOUCHED_FOR)
-                .build();
-        try {
-            PushWarnings.report(request, PushWarnings.of(request, files, scope.isPrivate(), null), listener::warn);
-        } catch (AgentException e) {
-            throw explain(e);
-        }
+
         TagChange change = move(target.tag(), snapshot.version(), target.strategy());
         if (!readers.isEmpty()) readerLists.replace(artifactOf(target).latest(), readers);
         TagChange.warningAbout(change.superseded()).ifPresent(listener::warn);

@@ -1,12 +1,12 @@
 package dev.fileswarm.agent.cli.command;
 
-import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.process.CommandFailure;
-import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Refusal;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -41,15 +41,29 @@ public record Confirmation(Invocation invocation) {
             throw new CommandFailure(ErrorCode.NOT_CONFIRMED, "nothing was removed", "answer \"y\", or pass --yes");
     }
 
-    /** Warns if the paths have private files, and fails if a person then declines. */
-    public void beforeOffer(TreesService trees, List<String> paths) throws AgentException, IOException {
-        List<String> concerns = trees.offerConcerns(paths);
-        concerns.forEach(invocation.output()::warn);
-        if (!concerns.isEmpty() && isInteractive() && !ask("Offer anyway?"))
-            throw new CommandFailure(
-                    ErrorCode.NOT_CONFIRMED,
-                    "nothing was offered",
-                    Advice.of("answer \"y\", or let one more machine read the artifact: ")
-                            .command("readers ARTIFACT add NAME"));
+    /** A request that a review may refuse. */
+    public interface Reviewed<T> {
+        T run(List<String> allowed) throws AgentException, IOException, InterruptedException;
+    }
+
+    /**
+     * Runs a request. If its review refuses, a script fails. A person sees the findings, and a yes repeats the request with exactly those allowed.
+     *
+     * @param question such as {@code Push anyway?}
+     */
+    public <T> T reviewed(String question, List<String> allowed, Reviewed<T> request)
+            throws AgentException, IOException, InterruptedException {
+        List<String> answered = new ArrayList<>(allowed);
+        while (true) {
+            try {
+                return request.run(List.copyOf(answered));
+            } catch (Refusal refusal) {
+                if (!isInteractive()) throw refusal;
+                refusal.texts().forEach(invocation.output()::warn);
+                if (!ask(question))
+                    throw new CommandFailure(ErrorCode.NOT_CONFIRMED, refusal.outcome(), refusal.advice());
+                answered.addAll(refusal.texts());
+            }
+        }
     }
 }

@@ -58,7 +58,7 @@ record Request(
         return command != null
                 && COMMANDS.contains(command)
                 && (command.equals("push") || !hasArgument(WAIT_OPTION))
-                && (!(command.equals("get") || command.equals("pull")) || umask.equals(ProcessTraits.umask()))
+                && (!List.of("get", "pull", "push").contains(command) || umask.equals(ProcessTraits.umask()))
                 && !hasArgument(COLD_ARGUMENT)
                 && !MissingPath.isUndecodable(workingFolder)
                 && !environment.containsKey(WriterKey.VARIABLE)

@@ -8,18 +8,20 @@ import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.FormerRules;
+import dev.fileswarm.agent.content.tree.scan.PathSample;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
-import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,17 +33,28 @@ import java.util.stream.Collectors;
 /** Finds what a push would publish that earlier pushes kept from others. */
 public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, PushRequest request) {
 
-    /**
-     * Returns the concern if a public artifact would get private files.
-     *
-     * @param isNew whether the artifact has no version yet, so that the push fails unless the user has named it
-     */
-    Optional<String> ofPrivateFiles(boolean isNew) throws AgentException, IOException {
-        List<ArtifactId> artifacts = privateFolders.publishedBy(folder);
-        if (artifacts.isEmpty()) return Optional.empty();
-        String concern = folder.path() + " has files of the private " + namesOf(artifacts)
-                + ", and every machine can read them in " + folder.artifact();
-        if (!request.has(Flag.DEFAULT_NAME) || !isNew) return Optional.of(concern);
+    /** Finds the files of private artifacts that would get other readers. */
+    void findPrivateFiles(Review review, boolean isPrivate, boolean isSync) throws IOException {
+        List<ArtifactId> artifacts = isPrivate ? List.of() : privateFolders.publishedBy(folder);
+        boolean hasSubscriptions = findSubscriptions(review, isPrivate);
+        if (!artifacts.isEmpty())
+            review.add(
+                    Kind.PRIVATE,
+                    folder.path() + " has files of the private " + namesOf(artifacts)
+                            + ", and every machine could read them in " + folder.artifact(),
+                    toKeepPrivate(artifacts));
+        else if (!hasSubscriptions && (!isPrivate || isSync))
+            PrivateContents.find(privateFolders, folder, isPrivate)
+                    .ifPresent(text -> review.add(
+                            Kind.PRIVATE,
+                            text,
+                            Advice.of(
+                                    isPrivate
+                                            ? "move them out of the folder"
+                                            : "leave them out, or name readers with --readers")));
+    }
+
+    private Advice toKeepPrivate(List<ArtifactId> artifacts) throws IOException {
         String push = "push " + ShellWord.of(request.path()) + " ";
         // A folder above or below a private one must not replace that artifact's files.
         Optional<FolderStatus> own = privateFolders.copies().listAt(folder.path()).stream()
@@ -50,13 +63,8 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                 .findFirst();
         String asNamed = ShellWord.of(request.target().reference())
                 + excludeOptions(request.options().exclude());
-        throw ErrorCode.PRIVATE_FILES.exception(
-                "nothing was pushed, because " + folder.path() + " has files of the private " + namesOf(artifacts)
-                        + ", and the new " + folder.artifact() + " would be public",
-                Advice.of("to keep them private: ")
-                        .command(push + own.map(this::asBefore).orElse(asNamed + " --readers LIST"))
-                        .and("; to publish them to every machine: ")
-                        .command(push + asNamed));
+        return Advice.of("to keep them private: ")
+                .command(push + own.map(this::asBefore).orElse(asNamed + " --readers LIST"));
     }
 
     private String asBefore(FolderStatus status) {
@@ -66,17 +74,17 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         return ShellWord.of(status.artifact().at(new Reference.Tag(status.tag()))) + excludeOptions(exclude);
     }
 
-    /** Returns a concern for each rule of the folder's last push that this one gets past. The last push to the same artifact counts first. */
-    List<String> ofLeftOutFiles() throws IOException {
+    /** Finds the files that get past a rule of the folder's last push. The last push to the same artifact counts first. */
+    void findLeftOutFiles(Review review) throws IOException {
         WorkingCopy.State last = privateFolders.copies().at(folder.path()).stream()
                 .sorted(Comparator.comparing(copy -> !copy.belongsTo(folder.artifact())))
                 .map(WorkingCopy::state)
                 .filter(state -> state.history().lastPush() != null)
                 .findFirst()
                 .orElse(null);
-        if (last == null || folder.index().isSingleFile()) return List.of();
+        if (last == null || folder.index().isSingleFile()) return;
         List<String> exclude = Objects.requireNonNull(last.history().lastPush()).exclude();
-        if (exclude.isEmpty() && last.leftOut().ignoreFiles().isEmpty()) return List.of();
+        if (exclude.isEmpty() && last.leftOut().ignoreFiles().isEmpty()) return;
         FormerRules rules = new FormerRules(folder.path(), exclude, last.leftOut());
         Predicate<TreeEntry> wasPublished = folder.renamedFiles();
         Map<String, Exposed> byRule = new TreeMap<>();
@@ -91,52 +99,58 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                                                 : TreePaths.quote(match.ignoreFile()),
                                         _ -> new Exposed())
                                 .add(match.path(), entry.path())));
-        return byRule.entrySet().stream()
-                .map(rule -> "the last push of " + folder.path() + " left out "
-                        + rule.getValue().topmost.build().names(PathList.MAX_NOTED) + " because of " + rule.getKey()
-                        + ", and this one publishes "
-                        + rule.getValue().files.build().names(PathList.MAX_NOTED))
-                .toList();
+        byRule.forEach((rule, exposed) -> review.add(
+                Kind.EXCLUDED,
+                exposed.files,
+                names -> "the last push of " + folder.path() + " left out "
+                        + exposed.topmost.build().names(PathList.MAX_NOTED) + " because of " + rule
+                        + ", and this one publishes " + names,
+                Advice.of("a line in " + ScanOptions.IGNORE_FILE + " leaves a path out")));
     }
 
     /** The files that one rule no longer leaves out, and the paths that it has matched. */
     private static final class Exposed {
         final PathList.Builder topmost = new PathList.Builder();
-        final PathList.Builder files = new PathList.Builder();
+        PathSample files = PathSample.NONE;
         private String lastMatched = "";
 
         void add(String matched, String file) {
             if (!matched.equals(lastMatched)) topmost.add(matched);
             lastMatched = matched;
-            files.add(file);
+            files = files.with(file);
         }
     }
 
-    /** Returns a concern for each subscribed folder that would publish a private artifact, or feed this one its own versions. */
-    List<String> ofSubscriptions(boolean isPrivate) {
-        List<String> concerns = new ArrayList<>();
+    /** Finds the subscribed folders that would publish a private artifact, or feed this one its own versions. Returns whether there is one. */
+    private boolean findSubscriptions(Review review, boolean isPrivate) {
+        Map<String, Kind> found = new LinkedHashMap<>();
         folder.changes()
                 .filter(pair -> pair.next() != null)
                 .flatMap(pair -> SubscribedFolders.candidatesAbove(pair.any().path()))
                 .distinct()
                 .forEach(path -> privateFolders
                         .subscribedAt(PathNames.current().locate(folder.path(), path))
-                        .ifPresent(found -> {
+                        .ifPresent(subscription -> {
                             String subscribed = TreePaths.quote(path.isEmpty() ? "." : path) + " is subscribed to ";
-                            String remedy = "; leave out that whole folder, or subscribe elsewhere";
-                            if (found.artifact().equals(folder.artifact()))
-                                concerns.add(subscribed + found.artifact()
-                                        + " itself, so each version would contain the former ones" + remedy);
-                            else if (found.isPrivate() && !isPrivate)
-                                concerns.add(subscribed + "the private " + found.artifact()
-                                        + ", whose files every machine can read in " + folder.artifact() + remedy);
+                            if (subscription.artifact().equals(folder.artifact()))
+                                found.put(
+                                        subscribed + subscription.artifact()
+                                                + " itself, so each version would contain the former ones",
+                                        Kind.NESTED);
+                            else if (subscription.isPrivate() && !isPrivate)
+                                found.put(
+                                        subscribed + "the private " + subscription.artifact()
+                                                + ", whose files every machine could read in " + folder.artifact(),
+                                        Kind.PRIVATE);
                         }));
-        return concerns;
+        found.forEach((text, kind) ->
+                review.add(kind, text, Advice.of("leave out that whole folder, or subscribe elsewhere")));
+        return !found.isEmpty();
     }
 
-    /** Returns the concern if the artifact was downloaded into its own folder, and the push would publish that second copy. */
-    Optional<String> ofNestedCopy() {
-        return privateFolders.copies().recordsOf(folder.artifact()).stream()
+    /** Finds a download of the artifact into its own folder, which the push would publish. */
+    void findNestedCopy(Review review) {
+        privateFolders.copies().recordsOf(folder.artifact()).stream()
                 .filter(copy -> copy.parts().getLast().path().isEmpty())
                 .map(copy -> Path.of(copy.path()))
                 .filter(path -> path.startsWith(folder.path()) && !path.equals(folder.path()))
@@ -145,8 +159,11 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                         .anyMatch(pair ->
                                 ScannedFolder.isNew(pair) && pair.any().path().equals(path)))
                 .findFirst()
-                .map(path -> TreePaths.quote(path) + " is a second copy of " + folder.artifact()
-                        + ", which a download has put inside the first; move it out of the folder, or delete it");
+                .ifPresent(path -> review.add(
+                        Kind.NESTED,
+                        TreePaths.quote(path) + " is a second copy of " + folder.artifact()
+                                + ", which a download has put inside the first",
+                        Advice.of("move it out of the folder, or delete it")));
     }
 
     /** Returns a warning if the files of a push that names its readers are part of a public artifact too. */

@@ -2,112 +2,121 @@ package dev.fileswarm.agent.folder.working;
 
 import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.tree.scan.PathSample;
+import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
-import dev.fileswarm.agent.service.artifact.PushWarning;
-import dev.fileswarm.agent.service.artifact.PushWarning.Kind;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
+import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Refusal;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** All checks of one push, whoever has started it, and what its request makes of their warnings. Not thread-safe. */
+/** All checks of one push, whoever has started it. Not thread-safe. */
 public final class PushReview {
     private final PushRequest request;
     private final Disclosure disclosure;
     private final TagComparison comparison;
-    private final List<PushWarning> warnings = new ArrayList<>();
+    private final Allowances allowances;
+    private final Review review;
+    private Optional<String> publicAlready = Optional.empty();
     private Lineage base = Lineage.NONE;
     private long comparedVersion;
-    private Advice advice = Advice.of("change the name or the options, or push again and confirm");
 
-    public PushReview(Disclosure disclosure, TagComparison comparison) {
+    public PushReview(Disclosure disclosure, TagComparison comparison) throws IOException {
         this.request = disclosure.request();
         this.disclosure = disclosure;
         this.comparison = comparison;
+        this.allowances = disclosure.privateFolders().copies().allowances();
+        this.review = allowances.reviewPush(folder().path(), folder().artifact(), request.allowed());
     }
 
-    /** Finds the warnings, given the tag's version or null. Fails for what no one can confirm. */
-    public void examine(@Nullable SignedVersion current, boolean isPrivate)
+    /**
+     * Runs the checks, given the tag's version or null.
+     *
+     * @param isWatched whether a watch pushes what arrives too late for this version
+     */
+    public void examine(@Nullable SignedVersion current, boolean isPrivate, boolean isWatched)
             throws AgentException, IOException, InterruptedException {
-        List<PushWarning> ofFiles = PushWarnings.of(request, folder().summary(), isPrivate, current);
+        boolean isSync = SyncMark.in(request.attributes()) != SyncMark.NONE;
+        ArtifactVersion replaced = current == null ? null : ArtifactVersion.of(current);
+        ScanSummary scan = folder().summary();
         // A moved folder is a temporary one, which has no record.
         if (!request.has(Flag.MOVE)) {
-            Optional<String> ofPrivateFiles = isPrivate ? Optional.empty() : disclosure.ofPrivateFiles(current == null);
-            disclosure.ofSubscriptions(isPrivate).stream().map(Kind.CONCERN::of).forEach(warnings::add);
-            addConcern(ofPrivateFiles);
             // A sync publishes whatever is dropped into its folder, and its members may not be those of the other
             // artifact.
-            if ((!isPrivate || SyncMark.in(request.attributes()) != SyncMark.NONE) && warnings.isEmpty())
-                addConcern(PrivateContents.find(disclosure.privateFolders(), folder(), isPrivate));
-            addConcern(disclosure.ofNestedCopy());
-            if (isPrivate
-                    && (current == null
-                            || !request.readers().isEmpty()
-                            || folder().index().isSingleFile()))
-                disclosure.ofPublicFiles().map(Kind.PUBLIC_ALREADY::of).ifPresent(warnings::add);
-            if (current == null && request.has(Flag.DEFAULT_NAME)) addConcern(comparison.ofForgottenName());
-            disclosure.ofLeftOutFiles().stream().map(Kind.CONCERN::of).forEach(warnings::add);
-            TagComparison.Result result = compareWith(current == null ? null : ArtifactVersion.of(current));
-            addConcern(result.concern());
-            base = result.base();
+            disclosure.findPrivateFiles(review, isPrivate, isSync);
+            disclosure.findNestedCopy(review);
+            disclosure.findLeftOutFiles(review);
+            if (isPrivate && (current == null || !request.readers().isEmpty() || scan.isSingleFile()))
+                publicAlready = disclosure.ofPublicFiles();
+            if (current == null && request.has(Flag.DEFAULT_NAME))
+                comparison
+                        .ofForgottenName()
+                        .ifPresent(text -> review.add(Kind.NAME, text, Advice.of("name the artifact")));
+            base = compareWith(replaced);
         }
-        warnings.addAll(ofFiles);
+
+        if (isWatched) scan = scan.withLateChanges(PathSample.NONE);
+        // The readers have the files of the base already, unless its version was taken back.
+        boolean hasPublishedBase = replaced != null && (isSync || folder().isBuiltOnBy(replaced));
+        review.addFiles(withoutOwn(hasPublishedBase ? scan.suspecting(folder().changedPaths()) : scan), isPrivate);
+
+        // A sync counts its deletions by itself, and a new checkpoint may replace several, or lack the optimizer's
+        // state.
+        ShrinkGuard.check(review, request, scan, current, /* mayShrink= */ isSync || folder().hasNewWeights());
     }
 
-    private void addConcern(Optional<String> concern) {
-        concern.map(Kind.CONCERN::of).ifPresent(warnings::add);
+    /** Fileswarm has set the modes of an import and of a piped file, and a hub's files are no secrets of this machine. */
+    private ScanSummary withoutOwn(ScanSummary scan) {
+        if (!request.has(Flag.MOVE)) return scan;
+        return scan.withSecrets(
+                request.has(Flag.VOUCHED_FOR) ? PathSample.NONE : scan.likelySecrets(), PathSample.NONE);
     }
 
-    /** Reports the warnings, and fails if the request does not allow one. */
-    public void enforce(Consumer<String> listener) throws AgentException {
-        requireConsent(PushWarning.texts(warnings, Kind.CONCERN), listener);
-        PushWarnings.report(
-                request,
-                warnings.stream()
-                        .filter(warning -> warning.kind() != Kind.CONCERN)
-                        .toList(),
-                listener);
+    /** Takes the findings of further checks. */
+    public Review review() {
+        return review;
+    }
+
+    /** Fails if the request does not allow a finding. */
+    public void enforce() throws Refusal {
+        review.enforce("pushed");
     }
 
     /** The same for another writer's version, if the tag has moved since {@link #examine}. */
-    public void enforceAgainst(ArtifactVersion current, Consumer<String> listener)
-            throws AgentException, IOException, InterruptedException {
-        if (current.number() != comparedVersion && !request.has(Flag.MOVE))
-            requireConsent(compareWith(current).concern().stream().toList(), listener);
+    public void enforceAgainst(ArtifactVersion current) throws AgentException, IOException, InterruptedException {
+        if (current.number() == comparedVersion || request.has(Flag.MOVE)) return;
+        compareWith(current);
+        enforce();
     }
 
-    private TagComparison.Result compareWith(@Nullable ArtifactVersion current)
+    /** Stores what the user has allowed. Call it once the version is published. */
+    public void remember() {
+        allowances.rememberPush(folder().path(), folder().artifact(), review);
+    }
+
+    private Lineage compareWith(@Nullable ArtifactVersion current)
             throws AgentException, IOException, InterruptedException {
         TagComparison.Result result = comparison.with(current, request.has(Flag.IF_CURRENT));
-        if (!result.advice().isEmpty()) advice = result.advice();
+        result.concern().ifPresent(text -> review.add(Kind.STALE, text, result.advice()));
         comparedVersion = current == null ? 0 : current.number();
-        return result;
-    }
-
-    private void requireConsent(List<String> concerns, Consumer<String> listener) throws AgentException {
-        List<String> accepted = request.accepted();
-        List<String> open = concerns.stream()
-                .filter(concern -> accepted == null || !accepted.contains(concern))
-                .toList();
-        open.forEach(listener);
-        if (accepted != null && !open.isEmpty()) throw ErrorCode.NOT_CONFIRMED.exception("nothing was pushed", advice);
+        return result.base();
     }
 
     public ScannedFolder folder() {
         return disclosure.folder();
     }
 
-    public List<PushWarning> warnings() {
-        return List.copyOf(warnings);
+    /** A warning if the readers of this push do not protect its files, which it cannot change. */
+    public Optional<String> publicAlready() {
+        return publicAlready;
     }
 
     /** The versions that the new one builds on. */

@@ -1,13 +1,17 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.content.tree.EntryPair;
 import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.LeftOutReason;
+import dev.fileswarm.agent.content.tree.scan.MissingShards;
 import dev.fileswarm.agent.content.tree.scan.ScanResult;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -15,6 +19,7 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -115,6 +120,44 @@ public final class ScannedFolder implements Closeable {
                 .limit(MAX_REMEMBERED_CHANGES)
                 .collect(Collectors.toSet());
         return entry -> entry instanceof TreeEntry.File file && removed.contains(file.content());
+    }
+
+    /** Recognizes the paths at or below which the push has bytes that the base lacks. */
+    Predicate<String> changedPaths() {
+        ScanSummary summary = summary();
+        Set<String> suspects = new HashSet<>();
+        Stream.of(summary.likelySecrets(), summary.restricted(), summary.incomplete())
+                .forEach(sample -> suspects.addAll(sample.paths()));
+        summary.collisions().forEach(names -> suspects.addAll(List.of(names.first(), names.second())));
+        if (suspects.isEmpty()) return _ -> false;
+
+        Predicate<TreeEntry> isRenamed = renamedFiles();
+        Set<String> changed = new HashSet<>();
+        changes().filter(pair -> pair.next() != null).map(EntryPair::next).forEach(entry -> {
+            if (suspects.contains(entry.path())
+                    && !(isRenamed.test(entry) && summary.collisions().isEmpty())) changed.add(entry.path());
+            if (entry instanceof TreeEntry.Folder || isRenamed.test(entry)) return;
+            for (String above = TreePaths.parent(entry.path()); !above.isEmpty(); above = TreePaths.parent(above)) {
+                if (suspects.contains(above + "/")) changed.add(above + "/");
+            }
+        });
+        return changed::contains;
+    }
+
+    /** Whether a version is the base, or includes it. */
+    boolean isBuiltOnBy(ArtifactVersion version) {
+        List<Part> parts = history().parts();
+        return !parts.isEmpty()
+                && Lineage.of(version).contains(parts.getLast().version().number());
+    }
+
+    /** Whether a folder brings a model's weights that its base lacks. */
+    boolean hasNewWeights() {
+        return !index.isSingleFile()
+                && changes()
+                        .anyMatch(pair -> pair.next() instanceof TreeEntry.File file
+                                && !file.path().endsWith(".bin")
+                                && MissingShards.isWeights(file));
     }
 
     /** Whether a push from this folder has added an entry of the base, and no update has changed it since. */

@@ -57,6 +57,7 @@ public final class WorkingCopies {
     private final Path folder;
     private final MoveListener listener;
     private final PrivateStreams privateStreams;
+    private final Allowances allowances;
     private final List<WorkingCopy> copies = new CopyOnWriteArrayList<>();
     private final AtomicLong lastSequence = new AtomicLong();
     private volatile boolean ownsStore;
@@ -68,6 +69,11 @@ public final class WorkingCopies {
         this.folder = StoreFile.WORKING_COPIES.in(storeFolder);
         this.listener = listener;
         this.privateStreams = new PrivateStreams(storeFolder);
+        this.allowances = new Allowances(storeFolder);
+    }
+
+    public Allowances allowances() {
+        return allowances;
     }
 
     public PrivateStreams privateStreams() {

@@ -64,7 +64,7 @@ public final class HubImport {
                     && same.get().version().scope().equals(scope)
                     && Files.exists(same.get().folder().resolve(CommitListing.PATH))
                     && paths.stream().allMatch(same.get()::has)) {
-                TagChange change = importer.reuse(same.get(), target, scope);
+                TagChange change = importer.reuse(same.get(), target);
                 folder.delete();
                 return selection.report(
                         same.get().version(), /* created= */ false, change.moved(), change.counter(), commit, 0);
@@ -97,10 +97,10 @@ public final class HubImport {
         if (HubSource.isCommit(source.revision()) && !source.revision().equals(revision.commit())) {
             throw HubHttp.invalidAnswer("it describes another commit than " + source.revision());
         }
+
         if (!scope.isPrivate() && (revision.isPrivate() || revision.isGated())) {
-            listener.warn(
-                    repository + " is " + (revision.isPrivate() ? "private" : "gated")
-                            + " on the hub, but every machine and every user of a gateway can read it once it is imported; --readers prevents that");
+            importer.reviewPrivateSource(repository + " is " + (revision.isPrivate() ? "private" : "gated")
+                    + " on the hub, but every machine and every user of a gateway could read it once it is imported");
         }
         if (HubRepository.isValidId(revision.id()) && !revision.id().equalsIgnoreCase(repository.id())) {
             listener.note(Advice.of("the hub now calls this repository " + revision.id()

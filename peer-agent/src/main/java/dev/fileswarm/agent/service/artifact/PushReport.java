@@ -1,7 +1,6 @@
 package dev.fileswarm.agent.service.artifact;
 
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytesRead how much was hashed, as opposed to known from the previous push
  * @param servedFrom the pushed path, or the snapshot of it
  * @param cached the files of a push in place that may be edited
+ * @param isPublicAlready whether a public artifact has the files of this private one too
  * @param superseded see {@link TagChange#superseded}
  * @param patch null unless this push has made one
  */
@@ -27,7 +27,7 @@ public record PushReport(
         ScanSummary summary,
         String servedFrom,
         CacheCoverage cached,
-        List<PushWarning> warnings,
+        boolean isPublicAlready,
         @Nullable Long superseded,
         @Nullable Patch patch) {
 

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.service.artifact;
 
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Review;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes signed with the version; an existing version is reused only if it has them all
  * @param reuse the absolute path of the files of the tag's former version, as the base of the patch; null to use a served copy
  * @param readers the artifact's new readers, which a refused push does not set; empty to keep them
- * @param accepted the concerns that a person has accepted, so that any other stops the push; null for a script, which is only warned
+ * @param allowed what the review lets through; see {@link Review}
  * @param watchKeep null to push once; otherwise the path is watched, and this many versions stay
  */
 @NullMarked
@@ -29,7 +31,7 @@ public record PushRequest(
         Set<Flag> flags,
         @Nullable String reuse,
         List<String> readers,
-        @Nullable List<String> accepted,
+        List<String> allowed,
         @Nullable Integer watchKeep) {
     /** The choices that a folder does not remember. */
     public enum Flag {
@@ -39,13 +41,12 @@ public record PushRequest(
         MOVE,
         /** A source without data may replace a version that has some. */
         ALLOW_EMPTY,
-        /** A warning about the files fails the push. */
-        STRICT,
+
         /** Fails unless the folder includes the tag's version. */
         IF_CURRENT,
         /** The user has not chosen the artifact's name. */
         DEFAULT_NAME,
-        /** The files have their source's hashes, so warnings about their content would mislead. */
+        /** The files have their source's hashes, so they are no secrets of this machine. */
         VOUCHED_FOR
     }
 
@@ -57,6 +58,7 @@ public record PushRequest(
         attributes = Map.copyOf(attributes);
         flags = Set.copyOf(flags);
         readers = List.copyOf(readers);
+        allowed = List.copyOf(allowed);
         if (flags.contains(Flag.MOVE) && !options.snapshot())
             throw new IllegalArgumentException("only a snapshot can be moved");
         if (watchKeep != null && (watchKeep < 1 || flags.contains(Flag.MOVE)))
@@ -71,6 +73,20 @@ public record PushRequest(
         return flags.contains(flag);
     }
 
+    /** Whether the user gives up a pattern that the folder remembers. */
+    public boolean dropsPattern(String pattern) {
+        return dropsPattern(allowed, pattern);
+    }
+
+    public static boolean dropsPattern(List<String> allowed, String pattern) {
+        return allowed.contains(Finding.Kind.EXCLUDED.word())
+                || allowed.stream().anyMatch(word -> bare(word).equals(bare(pattern)));
+    }
+
+    private static String bare(String pattern) {
+        return pattern.replaceAll("^\\.?/|/$", "");
+    }
+
     public Builder toBuilder() {
         Builder builder = of(Path.of(path), target)
                 .message(message)
@@ -78,7 +94,7 @@ public record PushRequest(
                 .options(options)
                 .reuse(reuse)
                 .readers(readers)
-                .accepted(accepted)
+                .allowed(allowed)
                 .watchKeep(watchKeep);
         flags.forEach(builder::flag);
         return builder;
@@ -94,7 +110,7 @@ public record PushRequest(
         private PushOptions options = PushOptions.DEFAULT;
         private @Nullable String reuse;
         private List<String> readers = List.of();
-        private @Nullable List<String> accepted;
+        private List<String> allowed = List.of();
         private @Nullable Integer watchKeep;
 
         private Builder(Path path, PushTarget target) {
@@ -136,8 +152,8 @@ public record PushRequest(
             return this;
         }
 
-        public Builder accepted(@Nullable List<String> accepted) {
-            this.accepted = accepted;
+        public Builder allowed(List<String> allowed) {
+            this.allowed = allowed;
             return this;
         }
 
@@ -148,7 +164,7 @@ public record PushRequest(
 
         public PushRequest build() {
             return new PushRequest(
-                    path.toString(), target, message, attributes, options, flags, reuse, readers, accepted, watchKeep);
+                    path.toString(), target, message, attributes, options, flags, reuse, readers, allowed, watchKeep);
         }
     }
 }

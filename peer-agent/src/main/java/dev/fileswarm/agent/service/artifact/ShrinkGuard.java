@@ -1,12 +1,14 @@
 package dev.fileswarm.agent.service.artifact;
 
 import dev.fileswarm.agent.base.model.Count;
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.store.PlainFiles;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
-import dev.fileswarm.agent.service.artifact.PushWarning.Kind;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.TrackerException;
@@ -25,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ShrinkGuard {
+    /** A smaller loss is an ordinary edit of a small folder. */
+    private static final int MIN_LOST_FILES = 3;
+
+    private static final int MIN_LOST_BYTES = 16 << 10;
+
     private final ArtifactClient tracker;
     private final PeerName self;
 
@@ -50,29 +57,39 @@ public final class ShrinkGuard {
     }
 
     /**
-     * Refuses a push that would remove all files or all bytes of the current version.
+     * Finds a push that has no data, or that removes more than half of the current version's files or bytes.
      *
-     * @return a warning if the push is empty or removes more than half of the files or bytes
+     * @param mayShrink whether the loss of half is no sign of a mistake
      */
-    static Optional<PushWarning> check(PushRequest request, ScanSummary scan, @Nullable SignedVersion current)
-            throws AgentException {
+    public static void check(
+            Review review, PushRequest request, ScanSummary scan, @Nullable SignedVersion current, boolean mayShrink) {
         boolean isEmpty = scan.totalFileBytes() == 0;
-        if (isEmpty && request.has(Flag.ALLOW_EMPTY)) return Optional.empty();
+        if (isEmpty && request.has(Flag.ALLOW_EMPTY)) return;
         String emptiness = request.path() + emptiness(scan);
-        if (current == null || current.files() == 0)
-            return Optional.of(Kind.EMPTY.of(emptiness)).filter(_ -> isEmpty);
+        Advice check = Advice.of("check the path, the exclusions and that the disk is mounted");
+        if (current == null || current.files() == 0) {
+            // A watch waits for files, and one empty file can be meant.
+            if (isEmpty && request.watchKeep() == null && !scan.isSingleFile() && current == null)
+                review.add(Kind.EMPTY, emptiness, check);
+            return;
+        }
         String former = ArtifactVersion.of(current).reference().toString();
         if (empties(current, scan.fileCount(), scan.totalFileBytes())) {
-            throw ErrorCode.EMPTY_PUSH.exception(
+            review.add(
+                    Kind.EMPTY,
                     emptiness + "; pushing it would delete the contents of " + former + " ("
                             + Count.of(current.files(), "file") + ") on every receiver",
-                    "check the path, the exclusions and that the disk is mounted; to push it anyway, add --allow-empty");
+                    check);
+        } else if (!mayShrink
+                && (current.files() - scan.fileCount() >= MIN_LOST_FILES
+                        || current.size() - scan.totalFileBytes() >= MIN_LOST_BYTES)) {
+            compare(scan, current.files(), current.size(), former)
+                    .ifPresent(text -> review.add(Kind.DELETION, text, check));
         }
-        return compare(scan, current.files(), current.size(), former);
     }
 
-    /** Warns if a scan has less than half of a former version's files or bytes. */
-    public static Optional<PushWarning> compare(ScanSummary scan, long files, long bytes, String former) {
+    /** Says so if a scan has less than half of a former version's files or bytes. */
+    public static Optional<String> compare(ScanSummary scan, long files, long bytes, String former) {
         if (2L * scan.fileCount() < files)
             return shrank("files", Long.toString(scan.fileCount()), Long.toString(files), former);
         if (2 * scan.totalFileBytes() < bytes)
@@ -102,8 +119,8 @@ public final class ShrinkGuard {
                 + (scan.leftOut().isEmpty() ? "" : " apart from those left out");
     }
 
-    private static Optional<PushWarning> shrank(String unit, String now, String before, String former) {
-        return Optional.of(Kind.SHRINKAGE.of("most " + unit + " are gone: " + former + " has " + before
-                + ", and this version has " + now + "; receivers delete what a version lacks"));
+    private static Optional<String> shrank(String unit, String now, String before, String former) {
+        return Optional.of("most " + unit + " are gone: " + former + " has " + before + ", and this version has " + now
+                + "; receivers delete what a version lacks");
     }
 }

@@ -153,6 +153,6 @@ public sealed interface AgentEvent {
         }
     }
 
-    /** One of the {@code PushWarnings} or a warning about a quota, sent before anything is published. */
+    /** Something that the user should know, and that does not stop the call. */
     record Warning(String text) implements AgentEvent {}
 }

@@ -20,6 +20,9 @@ public final class SharedFolder implements AutoCloseable {
 
     /** Hears of files that cannot be shared, on the watch's thread. */
     public interface Listener {
+        /** A file came or changed, and is about to be shared. An exception prevents that. */
+        default void check(Path file) throws IOException, InterruptedException {}
+
         /** A file came or changed, and is shared now. */
         default void shared(SharedEntry entry) {}
 
@@ -88,6 +91,7 @@ public final class SharedFolder implements AutoCloseable {
         @Override
         public void settled(Path file) {
             try {
+                listener.check(file);
                 SharedEntry entry = sharedFiles.add(file);
                 refusals.remove(file);
                 listener.shared(entry);

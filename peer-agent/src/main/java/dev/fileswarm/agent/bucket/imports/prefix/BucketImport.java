@@ -110,9 +110,7 @@ public record BucketImport(Importer importer, ObjectStore store, BucketPath sour
             throws AgentException, IOException, InterruptedException {
         ArtifactVersion version = archived.version();
         if (version.scope().isPrivate() && !scope.isPrivate())
-            throw ErrorCode.NOT_PERMITTED.exception(
-                    version.reference() + " is private, and every machine could read this import",
-                    "name its readers with --readers");
+            importer.reviewPrivateSource(version.reference() + " is private, and every machine could read this import");
         Path indexFile = folder.sibling("index");
         try (TreeIndex index = archived.openIndex(indexFile)) {
             Map<String, Long> sizes =

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.home.Tilde;
 import dev.fileswarm.agent.cli.output.AgentReporter;
@@ -19,6 +20,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.SeedListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
+import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -53,6 +56,9 @@ public final class SeedCommand extends AgentCommand {
 
     @Option(names = "--bind", paramLabel = "ADDR", description = "Listen on this address only. Default: all addresses.")
     String bind;
+
+    @Mixin
+    AllowOption allow = new AllowOption();
 
     private Path seeded;
     private volatile boolean isSeeding;
@@ -97,9 +103,9 @@ public final class SeedCommand extends AgentCommand {
     }
 
     private void seed(AgentService agent) throws AgentException, IOException, InterruptedException {
-        new Confirmation(invocation()).beforeOffer(agent.trees(), List.of(seeded.toString()));
+
         AgentReporter reporter = new AgentReporter(output());
-        agent.seed(seeded.toString(), new SeedListener() {
+        SeedListener listener = new SeedListener() {
             @Override
             public void on(AgentEvent event) {
                 reporter.on(event);
@@ -111,6 +117,13 @@ public final class SeedCommand extends AgentCommand {
                 say("seeding " + seeded + ": " + Count.of(report.offered() + report.alreadyOffered(), "file")
                         + ", watching for changes");
             }
-        });
+        };
+        OfferRequest request =
+                new OfferRequest(List.of(seeded.toString()), null, null, /* sha1= */ false, /* watch= */ true);
+        new Confirmation(invocation())
+                .reviewed("Offer anyway?", allow.allowed(surroundings(), List.of(seeded)), allowed -> {
+                    agent.seed(request.allowing(allowed), listener);
+                    return allowed;
+                });
     }
 }

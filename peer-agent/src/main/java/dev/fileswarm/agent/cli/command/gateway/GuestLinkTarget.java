@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.gateway;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.ContentResolver;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -23,10 +24,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** What the operand of {@code link} names: a path inside an artifact, an offered file, an artifact, or a path of a working copy. */
-record GuestLinkTarget(Invocation invocation, String text, boolean mayShare) {
+record GuestLinkTarget(Invocation invocation, String text, boolean mayShare, AllowOption allow) {
     private static final Pattern LOCAL_PATH = Pattern.compile("(?s)\\.{1,2}|\\.{0,2}/.*|[^/]*/");
 
     void requireWellFormed() {
@@ -113,7 +115,12 @@ record GuestLinkTarget(Invocation invocation, String text, boolean mayShare) {
     }
 
     private void share(AgentService agent) throws AgentException, IOException, InterruptedException {
-        new PrivateOffers(agent).shareForLinks(localPath(), new AgentReporter(invocation.output()));
+        new Confirmation(invocation)
+                .reviewed("Share anyway?", allow.allowed(invocation.surroundings(), List.of(localPath())), allowed -> {
+                    new PrivateOffers(agent)
+                            .shareForLinks(localPath(), allowed, new AgentReporter(invocation.output()));
+                    return allowed;
+                });
         invocation.output().progress("");
     }
 

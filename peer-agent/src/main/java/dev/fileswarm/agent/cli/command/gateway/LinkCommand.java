@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.gateway;
 
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.FirstSteps;
 import dev.fileswarm.agent.cli.access.GatewayOptions;
 import dev.fileswarm.agent.cli.access.GuestGateway;
@@ -61,6 +62,9 @@ public final class LinkCommand extends Command {
             description = "If no gateway runs, start one on all addresses, and remember that.")
     boolean startGateway;
 
+    @Mixin
+    AllowOption allow = new AllowOption();
+
     @Option(names = "--share", description = "If the path is not shared yet, share it only through links.")
     boolean share;
 
@@ -73,7 +77,7 @@ public final class LinkCommand extends Command {
         Optional<GuestLinkRequest.Upload> folder = upload.into(target, surroundings());
         if (folder.isPresent() && follow)
             throw CommandFailure.usage("--follow cannot be combined with --upload", "leave one of them out");
-        GuestLinkTarget subject = new GuestLinkTarget(invocation(), target, share);
+        GuestLinkTarget subject = new GuestLinkTarget(invocation(), target, share, allow);
         if (folder.isEmpty()) subject.requireWellFormed();
         boolean mayStart = startGateway || new Confirmation(invocation()).isInteractive();
         if (!mayStart

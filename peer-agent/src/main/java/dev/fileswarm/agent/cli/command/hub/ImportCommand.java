@@ -12,8 +12,10 @@ import dev.fileswarm.agent.bucket.imports.Importer;
 import dev.fileswarm.agent.bucket.imports.prefix.BucketImport;
 import dev.fileswarm.agent.bucket.s3.AwsVariables;
 import dev.fileswarm.agent.bucket.s3.ObjectStore;
+import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
 import dev.fileswarm.agent.cli.command.rollout.RolloutId;
@@ -57,8 +59,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Checks every file against the hub's hash, and resumes when run again. Reads",
             "HF_TOKEN or the token of \"hf auth login\", HF_ENDPOINT and the proxy variables.",
-            "Use --readers for a gated or private repository, which every machine could",
-            "read otherwise.",
+            "A gated or private repository needs --readers, or --allow private.",
             "",
             "For a bucket, reads the AWS variables and files, and downloads only the objects",
             "that have changed since the last import.",
@@ -98,10 +99,11 @@ public final class ImportCommand extends Command {
     @Mixin
     PathPatterns patterns = new PathPatterns();
 
-    @Option(
-            names = "--strict",
-            description = "Publish nothing if the files fail a safety check, such as for a missing shard.")
+    @Option(names = "--strict", description = "Publish nothing if the review objects. This is the default.")
     boolean strict;
+
+    @Mixin
+    AllowOption allow = new AllowOption();
 
     @Mixin
     RolloutOptions rolloutOptions = new RolloutOptions();
@@ -163,15 +165,17 @@ public final class ImportCommand extends Command {
         Optional<ReaderList> former =
                 setsReaders ? lists.checkReplace(artifact, readers.readers()) : lists.find(artifact);
         Scope scope = former.map(ReaderList::scope).orElse(setsReaders ? FUTURE_SCOPE : Scope.PUBLIC);
-        Importer importer = new Importer(
-                agent().start(),
-                self,
-                home().file(HomeFile.IMPORTS),
-                home().file(HomeFile.STORE),
-                strict,
-                readers.readers(),
-                new Reporter(output()));
-        ImportReport report = task.run(importer, filter, scope);
+        ImportReport report = new Confirmation(invocation()).reviewed("Import anyway?", allow.words(), allowed -> {
+            Importer importer = new Importer(
+                    agent().start(),
+                    self,
+                    home().file(HomeFile.IMPORTS),
+                    home().file(HomeFile.STORE),
+                    allowed,
+                    readers.readers(),
+                    new Reporter(output()));
+            return task.run(importer, filter, scope);
+        });
         output().progress("");
         if (setsReaders)
             ReaderOptions.reportAfterPush(agent().start(), report.version(), former, output(), /* describes= */ true);

@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
@@ -12,17 +13,13 @@ import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Sizes;
-import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
-import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
-import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
@@ -77,6 +74,9 @@ public final class OfferCommand extends Command {
     boolean verbose;
 
     @Mixin
+    AllowOption allow = new AllowOption();
+
+    @Mixin
     LimitOptions limits = new LimitOptions();
 
     @Override
@@ -91,15 +91,16 @@ public final class OfferCommand extends Command {
         limits.requireSense();
         limits.requireNoAgent(agent());
         if (!readers.isEmpty()) {
-            OffersToReaders offers = new OffersToReaders(invocation(), ReaderOptions.parse(readers));
+            OffersToReaders offers = new OffersToReaders(invocation(), ReaderOptions.parse(readers), request.allowed());
             return finish(offers.offer(request.paths(), limits, missing), missing);
         }
-        List<String> toOffer = pushOrExplainFolders(request.paths());
+        List<String> toOffer = pushOrExplainFolders(request);
         if (toOffer.isEmpty()) {
             missing.endIfAny();
             return ExitStatus.OK;
         }
-        OfferRequest rest = new OfferRequest(toOffer, request.chunks(), request.chunkSize(), sha1, false);
+        OfferRequest rest =
+                new OfferRequest(toOffer, request.chunks(), request.chunkSize(), sha1, false, request.allowed());
         return finish(offer(agent().start(limits), rest), missing);
     }
 
@@ -111,38 +112,30 @@ public final class OfferCommand extends Command {
 
     private OfferReport offer(AgentService agent, OfferRequest request)
             throws IOException, AgentException, InterruptedException {
-        new Confirmation(invocation()).beforeOffer(agent.trees(), request.paths());
+
         // A user who chooses the chunks wants to see their numbers.
         OfferSummary summary = new OfferSummary(output(), verbose || chunks != null || chunkSize != null);
         AgentListener printer = output().isForPerson() ? summary : new AgentReporter(output());
-        LikelySecrets secrets = new LikelySecrets();
-        IncompleteFiles incomplete = new IncompleteFiles();
-        OfferReport report = agent.offer(request, event -> {
-            printer.on(event);
-            if (!(event instanceof AgentEvent.Offered offered)) return;
-            Path file = Path.of(offered.share().path());
-            secrets.examine(file);
-            incomplete.examine(file);
-        });
+        OfferReport report = new Confirmation(invocation())
+                .reviewed(
+                        "Offer anyway?", request.allowed(), allowed -> agent.offer(request.allowing(allowed), printer));
         if (output().isForPerson()) summary.finish();
-        for (String warning : PushWarnings.ofSecrets("member", secrets.credentials(), secrets.restricted()))
-            output().warn(Advice.of(warning + "take them back with: ").command("withdraw FILE"));
-        PushWarnings.ofIncomplete(incomplete.found()).ifPresent(output()::warn);
         return report;
     }
 
     /** Pushes the folders that a person wants pushed instead, and returns the paths that are still to be offered. */
-    private List<String> pushOrExplainFolders(List<String> paths)
+    private List<String> pushOrExplainFolders(OfferRequest offer)
             throws IOException, AgentException, InterruptedException {
         FolderOffers folders = new FolderOffers(this);
         boolean isMeantForFiles = chunks != null || chunkSize != null || sha1;
         List<String> toOffer = new ArrayList<>();
-        for (String text : paths) {
+        for (String text : offer.paths()) {
             Path path = PathNames.current().parse(text);
             boolean isFolder = Files.isDirectory(path);
             if (isFolder && !isMeantForFiles && folders.prefersPush(path)) {
                 PushRequest request = PushRequest.of(path, PushCommand.target(path, null))
                         .flag(Flag.DEFAULT_NAME)
+                        .allowed(offer.allowed())
                         .build();
                 long startNanos = System.nanoTime();
                 PushReport report = PushCommand.push(this, request, limits);
@@ -179,7 +172,13 @@ public final class OfferCommand extends Command {
             }
         }
         if (readers.isEmpty()) new RecipientQuestion(invocation()).beforeOffer(paths, notFound);
-        return new OfferRequest(paths, chunks, chunkBytes, sha1, false);
+        return new OfferRequest(
+                paths,
+                chunks,
+                chunkBytes,
+                sha1,
+                false,
+                allow.allowed(surroundings(), paths.stream().map(Path::of).toList()));
     }
 
     private Path find(Path file) {

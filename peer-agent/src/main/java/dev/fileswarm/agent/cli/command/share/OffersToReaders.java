@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.failure.FailuresAmongMany;
 import dev.fileswarm.agent.cli.output.AgentReporter;
 import dev.fileswarm.agent.cli.output.Output;
@@ -16,6 +17,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.offer.OfferNotice;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,18 +28,27 @@ import org.jspecify.annotations.NullMarked;
 
 /** Runs and reports {@code offer --readers}. */
 @NullMarked
-record OffersToReaders(Invocation invocation, List<String> readers) {
+record OffersToReaders(Invocation invocation, List<String> readers, List<String> allowed) {
     /** A file that fails is added to {@code failures}, and does not stop the others. */
     OfferReport offer(List<String> paths, LimitOptions limits, FailuresAmongMany failures)
             throws IOException, AgentException, InterruptedException {
         if (paths.isEmpty()) failures.endIfAny();
         PrivateOffers offers = new PrivateOffers(invocation.agent().start(limits));
+        List<String> answered = new Confirmation(invocation).reviewed("Offer anyway?", allowed, words -> {
+            PrivateOffers.review(
+                    paths.stream().map(Path::of).filter(Files::isRegularFile).toList(), words);
+            return words;
+        });
         int created = 0;
         int unchanged = 0;
         for (String path : new LinkedHashSet<>(paths)) {
             try {
-                PrivateOffers.Result result =
-                        offers.offer(Path.of(path), readers, new AgentReporter(invocation.output()));
+                PrivateOffers.Result result = new Confirmation(invocation)
+                        .reviewed(
+                                "Offer anyway?",
+                                answered,
+                                words -> offers.offer(
+                                        Path.of(path), readers, words, new AgentReporter(invocation.output())));
                 print(result);
                 if (result.push().created()) created++;
                 else unchanged++;

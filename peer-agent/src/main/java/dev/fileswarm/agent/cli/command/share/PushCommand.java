@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -29,6 +30,7 @@ import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.agent.tracker.http.Effect;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
@@ -86,7 +88,7 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(title = "Wait for the result", options = RolloutOptions.WAITING)
 @OptionGroup(
         title = "Choose and check the files",
-        options = "--exclude --follow-links --outside-links --strict --if-current --allow-empty --rehash")
+        options = "--exclude --follow-links --outside-links --allow --strict --if-current --allow-empty --rehash")
 @OptionGroup(title = "Save bandwidth", options = "--reuse --limit-up --limit-down")
 public final class PushCommand extends Command implements Resumable {
     @Parameters(index = "0", paramLabel = "PATH", description = "A folder, a file, or - for standard input.")
@@ -135,11 +137,11 @@ public final class PushCommand extends Command implements Resumable {
     @Option(names = "--allow-empty", description = "Push even if PATH has no data and the tag's version has some.")
     boolean allowEmpty;
 
-    @Option(
-            names = "--strict",
-            description =
-                    "Push nothing if a file looks incomplete or secret, or most are gone. Changed exclusions only warn.")
+    @Option(names = "--strict", description = "Push nothing if the review objects. This is the default.")
     boolean strict;
+
+    @Mixin
+    AllowOption allow = new AllowOption();
 
     @Option(names = "--if-current", description = "Push nothing if the tag's version has changes that PATH lacks.")
     boolean ifCurrent;
@@ -204,8 +206,8 @@ public final class PushCommand extends Command implements Resumable {
                 .options(new PushOptions(exclude, links, snapshot || input.isPiped()))
                 .flag(Flag.MOVE, input.isPiped())
                 .flag(Flag.REHASH, rehash)
-                .flag(Flag.ALLOW_EMPTY, allowEmpty)
-                .flag(Flag.STRICT, strict)
+                .flag(Flag.ALLOW_EMPTY, allowEmpty || allow.words().contains(Finding.Kind.EMPTY.word()))
+                .allowed(allow.allowed(surroundings(), List.of(source)))
                 .flag(Flag.IF_CURRENT, ifCurrent)
                 .flag(Flag.DEFAULT_NAME, name == null)
                 .reuse(reused)

@@ -7,21 +7,26 @@ import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.TreeRows;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
+import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.scan.ListedEntry;
+import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.content.tree.scan.TreeScanner;
 import dev.fileswarm.agent.folder.served.StoredTrees;
+import dev.fileswarm.agent.folder.working.Allowances;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.service.TreesService;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.watch.Watches;
@@ -30,6 +35,7 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +43,7 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Prints what a push would take, and its warnings. */
+/** Prints what a push would take, and fails where its review would. */
 @NullMarked
 record PushDryRun(Invocation invocation, PushRequest request) {
     /** @param name as the user has typed it; null for the default */
@@ -48,12 +54,7 @@ record PushDryRun(Invocation invocation, PushRequest request) {
                 ? preview.get().summary()
                 : TreeScanner.dryRun(Path.of(request.path()), scanOptions(), this::print);
         PushLines.printLeftOut(output, summary);
-        PushWarnings.report(
-                request,
-                preview.isPresent()
-                        ? preview.get().warnings()
-                        : PushWarnings.of(request, summary, !request.readers().isEmpty(), currentVersion()),
-                output::warn);
+        Review.enforce("pushed", preview.isPresent() ? preview.get().findings() : review(summary));
         String artifact = request.target().name().value();
         output.done("would push " + Objects.requireNonNullElse(name, artifact) + ": " + PushLines.totals(summary));
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -64,11 +65,31 @@ record PushDryRun(Invocation invocation, PushRequest request) {
         return ExitStatus.OK;
     }
 
+    /** The checks that need no agent. */
+    private List<Finding> review(ScanSummary summary) throws IOException {
+        Reference tag = tag();
+        Review review = tag.owner() == null
+                ? new Review(request.path(), request.allowed(), Map.of())
+                : new Allowances(invocation.home().file(HomeFile.STORE))
+                        .reviewPush(RealPaths.of(Path.of(request.path())), tag.artifact(), request.allowed());
+        SignedVersion current = currentVersion();
+        review.addFiles(
+                request.has(Flag.MOVE) ? summary.withSecrets(summary.likelySecrets(), PathSample.NONE) : summary,
+                !request.readers().isEmpty()
+                        || (current != null
+                                && ArtifactVersion.of(current).scope().isPrivate()));
+        ShrinkGuard.check(review, request, summary, current, /* mayShrink= */ false);
+        return review.findings();
+    }
+
     private ScanOptions scanOptions() throws AgentException, IOException {
+        return Watches.storedOptions(invocation.home().file(HomeFile.STORE), request, tag());
+    }
+
+    private Reference tag() throws IOException {
         PushTarget target = request.target();
         PeerName owner = target.owner() == null ? invocation.member().name().orElse(null) : target.owner();
-        return Watches.storedOptions(
-                invocation.home().file(HomeFile.STORE), request, new Reference(owner, target.name(), target.tag()));
+        return new Reference(owner, target.name(), target.tag());
     }
 
     /** The agent hashes the changed files, so it is asked only if it has a record of the path, or private files to compare them with. */
@@ -87,14 +108,16 @@ record PushDryRun(Invocation invocation, PushRequest request) {
                             .anyMatch(copy -> copy.scope().isPrivate());
             return hasRecord ? preview(trees) : Optional.empty();
         } catch (AgentException e) {
-            if (e.is(ErrorCode.PRIVATE_FILES) || e.is(ErrorCode.EMPTY_PUSH)) throw e;
+
             invocation.output().note("not compared with the folder's history: " + e.getMessage());
             return Optional.empty();
         }
     }
 
     private Optional<PushPreview> preview(TreesService trees) throws IOException, AgentException, InterruptedException {
-        return Optional.of(trees.previewPush(request, this::print, _ -> {}));
+        return Optional.of(trees.previewPush(request, this::print, event -> {
+            if (event instanceof AgentEvent.Warning warning) invocation.output().warn(warning.text());
+        }));
     }
 
     /** Null also if the tracker cannot be asked: a dry run needs none. */

@@ -20,14 +20,12 @@ import dev.fileswarm.agent.service.rollout.RolloutRequest;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Pushes, and asks a person before the push drops another writer's changes or publishes files that were kept back. */
+/** Pushes, and asks a person about the name and about the findings of the review. */
 @NullMarked
 final class PushQuestion {
     private PushQuestion() {}
@@ -56,25 +54,14 @@ final class PushQuestion {
         return confirmation.ask(question) ? Optional.of(reference) : Optional.empty();
     }
 
-    /** A script is only warned. */
     static PushReport push(Invocation invocation, TreesService trees, PushRequest request, AgentListener listener)
             throws IOException, AgentException, InterruptedException {
-        Confirmation confirmation = new Confirmation(invocation);
-        if (!confirmation.isInteractive()) return pushUntilInterrupted(trees, request, listener, invocation.isJob());
-        List<String> shown = new CopyOnWriteArrayList<>();
-        AgentListener recording = event -> {
-            if (event instanceof AgentEvent.Warning warning) shown.add(warning.text());
-            listener.on(event);
-        };
-        while (true) {
-            try {
-                PushRequest confirmed =
-                        request.toBuilder().accepted(List.copyOf(shown)).build();
-                return pushUntilInterrupted(trees, confirmed, recording, invocation.isJob());
-            } catch (AgentException e) {
-                if (!e.is(ErrorCode.NOT_CONFIRMED) || !confirmation.ask("Push anyway?")) throw e;
-            }
-        }
+        return new Confirmation(invocation)
+                .reviewed(
+                        "Push anyway?",
+                        request.allowed(),
+                        allowed -> pushUntilInterrupted(
+                                trees, request.toBuilder().allowed(allowed).build(), listener, invocation.isJob()));
     }
 
     /** After Ctrl-C, says whether the version is published. A job handles the signal itself, and interrupts this thread. */

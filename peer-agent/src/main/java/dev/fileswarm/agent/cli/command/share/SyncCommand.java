@@ -3,6 +3,7 @@ package dev.fileswarm.agent.cli.command.share;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.BackgroundAgent;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
@@ -95,6 +96,9 @@ public final class SyncCommand extends Command {
     boolean dryRun;
 
     @Mixin
+    AllowOption allow = new AllowOption();
+
+    @Mixin
     LimitOptions limits = new LimitOptions();
 
     @Override
@@ -118,8 +122,12 @@ public final class SyncCommand extends Command {
             output().result(RecordFields.of(preview));
             return ExitStatus.OK;
         }
-        if (preview.isMerge()) request = confirmMerge(request, preview);
-        WatchStatus status = agent.trees().sync(request, reporter);
+        SyncRequest confirmed = preview.isMerge() ? confirmMerge(request, preview) : request;
+        WatchStatus status = new Confirmation(invocation())
+                .reviewed(
+                        "Sync anyway?",
+                        allow.allowed(surroundings(), List.of(folder)),
+                        allowed -> agent.trees().sync(confirmed.allowing(allowed), reporter));
         output().progress("");
         announce(agent, request, status);
         if (waits) status = awaitCurrent(agent, status);

@@ -51,16 +51,16 @@ public final class IncompleteFiles {
 
     /** Collects a single file if it looks unfinished. */
     public void examine(Path file) {
-        if (reasonFor(file).isPresent()) files = files.plus(file.toString());
+        if (reasonFor(file).isPresent()) files = files.with(file.toString());
     }
 
     /** Collects a file of a tree. A training job may keep its logs and its mapped {@code *.bin} arrays open during a push. */
     void examine(String path, Path location, long sizeBytes) {
         String suffix = suffixOf(path);
-        if (DOWNLOAD_SUFFIXES.contains(suffix)) files = files.plus(path);
+        if (DOWNLOAD_SUFFIXES.contains(suffix)) files = files.with(path);
         if (!hasKnownFormat(path)) return;
         if (sizeBytes < SMALL_FILE_BYTES && smallFiles++ >= MAX_PROBED_SMALL_FILES) return;
-        if (isTruncated(location, suffix) || (!suffix.equals("bin") && isOpen(location))) files = files.plus(path);
+        if (isTruncated(location, suffix) || (!suffix.equals("bin") && isOpen(location))) files = files.with(path);
     }
 
     /** LibreOffice keeps a document open for writing until its window is closed. */

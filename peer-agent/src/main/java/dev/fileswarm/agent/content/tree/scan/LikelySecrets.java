@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
@@ -10,11 +11,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Collects the paths that their owner may not want to share. A heuristic for a warning, not a secret scanner. */
+/** Collects the paths that their owner may not want to share. A heuristic for the review, not a secret scanner. */
 public final class LikelySecrets {
     private static final Set<String> NAMES = Set.of(
             ".env",
@@ -65,18 +67,17 @@ public final class LikelySecrets {
     }
 
     private final Set<FileIdentity> keyless;
-    private final ScanScreen screen;
+
     private PathSample credentials = PathSample.NONE;
     private PathSample restricted = PathSample.NONE;
     private int probedFiles;
 
     public LikelySecrets() {
-        this(Set.of(), ScanScreen.NONE);
+        this(Set.of());
     }
 
     /** @param keyless files that need not be read, since an earlier search has found no key in them */
-    LikelySecrets(Set<FileIdentity> keyless, ScanScreen screen) {
-        this.screen = screen;
+    LikelySecrets(Set<FileIdentity> keyless) {
         this.keyless = keyless;
     }
 
@@ -90,13 +91,25 @@ public final class LikelySecrets {
         return restricted;
     }
 
-    /** Examines a file that is shared on its own. */
-    public void examine(Path file) {
+    /** Examines the files of an offer, and the folders between them and the path that the user has named. */
+    public void examine(Path named, List<Path> files) {
+        Path root = RealPaths.ofOrSame(named);
+        Set<Path> seen = new HashSet<>();
+        for (Path file : files) {
+            Path path = file;
+            do {
+                examine(path);
+                path = path.resolveSibling("");
+            } while (path.startsWith(root) && !path.equals(root) && seen.add(path));
+        }
+    }
+
+    private void examine(Path path) {
         try {
-            Path real = file.toRealPath();
-            examine(file.toString(), real, FileStatus.of(real), FileStatus.of(real.resolveSibling(".")));
+            Path real = path.toRealPath();
+            examine(path.toString(), real, FileStatus.of(real), FileStatus.of(real.resolveSibling(".")));
         } catch (IOException e) {
-            // A file that is gone or unreadable only loses its warning.
+            // The offer reports a file that is gone or unreadable.
         }
     }
 
@@ -118,9 +131,8 @@ public final class LikelySecrets {
     }
 
     private void flag(String path, boolean isCredential) {
-        if (isCredential) credentials = credentials.plus(path);
-        else restricted = restricted.plus(path);
-        screen.flagged(path, isCredential);
+        if (isCredential) credentials = credentials.with(path);
+        else restricted = restricted.with(path);
     }
 
     private Verdict judge(String path, Path location, FileIdentity identity) throws ScanException {

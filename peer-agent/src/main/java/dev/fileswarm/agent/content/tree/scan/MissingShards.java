@@ -25,7 +25,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /** Names the shards that a checkpoint or a data set lacks, from the numbers in file names and from Hugging Face's indexes. */
-final class MissingShards {
+public final class MissingShards {
     private static final JsonFactory JSON = new JsonFactory();
     private static final Pattern SHARD = Pattern.compile(
             "(?<!\\d)(?<number>\\d{1,6})(?<of>-of-|_of_|of)(?<total>\\d{1,6})(?<hash>-[0-9a-f]{16})?(?<suffix>(?:\\.\\w+)*)$");
@@ -109,7 +109,7 @@ final class MissingShards {
                 .limit(Math.max(0, MAX_MISSING - missing.size()))
                 .forEach(missing::add));
         return new PathSample(
-                missing.size(), missing.stream().limit(PathSample.MAX_PATHS).toList());
+                missing.size(), missing.stream().limit(PathSample.MAX_REVIEWED).toList());
     }
 
     private static Stream<String> gapsIn(Series series, Map<Integer, String> present) {
@@ -134,7 +134,7 @@ final class MissingShards {
         return isOfOtherFormat ? List.of() : absent;
     }
 
-    private static boolean isWeights(TreeEntry entry) {
+    public static boolean isWeights(TreeEntry entry) {
         return WEIGHTS.matcher(entry.path()).find() && !entry.path().endsWith("training_args.bin");
     }
 

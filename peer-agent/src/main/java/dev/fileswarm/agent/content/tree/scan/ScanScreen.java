@@ -39,9 +39,6 @@ public interface ScanScreen {
         return false;
     }
 
-    /** The last entry is a likely secret, or else fewer users may read it than its folder. */
-    default void flagged(String path, boolean isCredential) {}
-
     /** What earlier walks have read; null to examine every entry. */
     default @Nullable FolderCache cache() {
         return null;

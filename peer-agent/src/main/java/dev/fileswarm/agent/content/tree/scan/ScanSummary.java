@@ -3,6 +3,7 @@ package dev.fileswarm.agent.content.tree.scan;
 import dev.fileswarm.agent.content.tree.NameCollision;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * What a scan found, apart from the hashes.
@@ -31,7 +32,44 @@ public record ScanSummary(
         PathSample lateChanges,
         List<NameCollision> collisions,
         boolean hasOutsideLinks) {
-    ScanSummary withLateChanges(PathSample paths) {
+    /** Keeps only the secrets, restricted paths, incomplete files and collisions whose paths pass a test. */
+    public ScanSummary suspecting(Predicate<String> isNew) {
+        return new ScanSummary(
+                isSingleFile,
+                fileCount,
+                folderCount,
+                linkCount,
+                totalFileBytes,
+                leftOut,
+                likelySecrets.filter(isNew),
+                restricted.filter(isNew),
+                incomplete.filter(isNew),
+                missingShards,
+                lateChanges,
+                collisions.stream()
+                        .filter(names -> isNew.test(names.first()) || isNew.test(names.second()))
+                        .toList(),
+                hasOutsideLinks);
+    }
+
+    public ScanSummary withSecrets(PathSample credentials, PathSample byMode) {
+        return new ScanSummary(
+                isSingleFile,
+                fileCount,
+                folderCount,
+                linkCount,
+                totalFileBytes,
+                leftOut,
+                credentials,
+                byMode,
+                incomplete,
+                missingShards,
+                lateChanges,
+                collisions,
+                hasOutsideLinks);
+    }
+
+    public ScanSummary withLateChanges(PathSample paths) {
         return new ScanSummary(
                 isSingleFile,
                 fileCount,

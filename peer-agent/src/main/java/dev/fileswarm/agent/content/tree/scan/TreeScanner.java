@@ -133,8 +133,7 @@ public final class TreeScanner {
         try (FileIdentityTable identities = FileIdentityTable.open(into.identities());
                 BlockHashFile blockHashes = BlockHashFile.open(into.blockHashes());
                 BlockHashFile fileRoots = BlockHashFile.open(fileRootsFile)) {
-            LikelySecrets secrets =
-                    new LikelySecrets(previous == null ? Set.of() : previous.keylessFiles(), options.screen());
+            LikelySecrets secrets = new LikelySecrets(previous == null ? Set.of() : previous.keylessFiles());
             Listing listing = Listing.write(source, options, draftFile, identities, secrets);
             Files.write(into.keyless(), listing.keyless().toByteArray());
             listing.leftOutByRules().write(into);

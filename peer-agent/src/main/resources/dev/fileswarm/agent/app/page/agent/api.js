@@ -5,12 +5,16 @@ import { EVENT, FAILURE, RESULT, readParts } from '/page/agent/parts.js';
 // Shared with other tabs. The agent keeps it in memory only, so it is worthless to whatever listens on the port next.
 const TOKEN_KEY = 'token';
 
+/** @typedef {{kind: string, text: string, remedy: string}} Finding */
+
 /** The agent refused a call. The message says why, and what to try. */
 export class Refusal extends Error {
-  /** @param {{code: string, message: string, advice: ?string}} failure */
-  constructor({ code, message, advice }) {
+  /** @param {{code: string, message: string, advice: ?string, findings?: Finding[]}} failure */
+  constructor({ code, message, advice, findings = [] }) {
     super(sentence(message) + (advice ? ` ${sentence(advice)}` : ''));
     this.code = code;
+    /** What the review objects to. A call that has their texts in `accepted` goes on. */
+    this.findings = findings;
     /** The message without the advice. */
     this.reason = sentence(message);
   }

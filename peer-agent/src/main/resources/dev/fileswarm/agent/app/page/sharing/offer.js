@@ -29,7 +29,7 @@ export function OfferDialog({ onUpdate, onClose }) {
       <p class="muted">${readers ? 'Only these readers can see the files. Each named machine gets a message.' : 'Without readers, every machine can download the files.'}</p>
     <//>`;
   }
-  if (readers) return html`<${TaskDialog} title="Offer files" route="offers/private" request=${{ paths, readers }} outcome=${privateOutcome} onClose=${onClose} />`;
+  if (readers) return html`<${TaskDialog} title="Offer files" route="offers/private" anyway="Offer anyway" request=${{ paths, readers }} outcome=${privateOutcome} onClose=${onClose} />`;
   const instead = paths.length === 1 && html`<${ActionButton} action=${() => sourceAt(paths[0]).then(setSource)}>Push instead<//>`;
   return html`<${TaskDialog} title="Offer files" route="offers" anyway="Offer anyway" instead=${instead} request=${{ paths }} outcome=${offerOutcome} onClose=${onClose} />`;
 }

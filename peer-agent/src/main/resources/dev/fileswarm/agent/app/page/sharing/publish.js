@@ -151,13 +151,11 @@ export function describeOptions({ exclude, links }) {
 }
 
 /**
- * @param {{version: Version, created: boolean, cached: string,
- *   summary: Record<'likelySecrets' | 'restricted' | 'incomplete', {count: number, paths: string[]}>}} report
+ * @param {{version: Version, created: boolean, cached: string}} report
  * @param {PushOptions} options
  * @param {{name: string, watch: boolean}} request
  */
-function pushOutcome({ version, created, cached, summary: { likelySecrets, restricted, incomplete } }, { snapshot }, { name, watch: isWatched }) {
-  const secretCount = likelySecrets.count + restricted.count;
+function pushOutcome({ version, created, cached }, { snapshot }, { name, watch: isWatched }) {
   const reference = `${version.owner}/${version.name}:v${version.number}`;
   const target = targetOf({ artifact: `${version.owner}/${version.name}`, tag: name.split(':')[1] ?? 'latest' });
   return html`
@@ -167,11 +165,5 @@ function pushOutcome({ version, created, cached, summary: { likelySecrets, restr
     <${Command} text=${isWatched ? `fileswarm subscribe ${shellWord(target)} --into ${shellWord(version.name)}` : `fileswarm get ${shellWord(reference)}`} />
     ${isWatched && html`<p>The agent now pushes every change, also after a restart. Machines that subscribe get each version.</p>`}
     ${!snapshot && !isWatched && RISKY_EDITS[cached] && html`<p class="muted">Editing ${RISKY_EDITS[cached]} can make this version unavailable from this machine.</p>`}
-    ${incomplete.count > 0 &&
-    html`<${Notice} tone="warning" title="These files look incomplete"><span class="wrap">${incomplete.paths.join(', ')}</span><//>`}
-    ${secretCount > 0 &&
-    html`<${Notice} tone="warning" title=${`${count(secretCount, 'file')} may hold secrets`}>
-      <span class="wrap">${[...likelySecrets.paths, ...restricted.paths].join(', ')}. To take the version back, run <code>fileswarm rm --force ${shellWord(reference)}</code>.</span>
-    <//>`}
   `;
 }

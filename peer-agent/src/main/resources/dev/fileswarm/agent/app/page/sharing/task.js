@@ -7,13 +7,14 @@ import { Notice, Progress } from '/kit/status.js';
 import { Refusal, post, sentence } from '/page/agent/api.js';
 
 /** @import { View } from '/kit/preact.js' */
+/** @import { Finding } from '/page/agent/api.js' */
 
 /** @typedef {{label: string, danger?: boolean, run: (fields: FormData) => void}} Step */
 
 const MAX_WARNINGS = 20;
 
 /**
- * Closing the dialog cancels the call. A call that stops at concerns is repeated once the user accepts them. That takes the
+ * Closing the dialog cancels the call. A call that the review refuses is repeated once the user accepts its findings. That takes the
  * button itself: Enter in a field never does it.
  *
  * @param {object} props
@@ -21,7 +22,7 @@ const MAX_WARNINGS = 20;
  * @param {string} props.route
  * @param {Record<string, unknown> & {accepted?: string[]}} props.request
  * @param {(result: any) => View} props.outcome
- * @param {string} [props.anyway] the label of the button that accepts concerns
+ * @param {string} [props.anyway] the label of the button that accepts findings
  * @param {View} [props.instead] a button for a better way than accepting them
  * @param {(result: any) => Step} [props.next] the step that follows a preview
  * @param {Record<string, (reason: string) => void>} [props.onRefusal] by error code; called instead of showing that failure; must unmount the dialog
@@ -41,44 +42,36 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
   function onEvent(event) {
     if (event.type === 'hashing' || event.type === 'progress') setProgress(event);
     if (event.type === 'refused') warn(`${event.file}: ${event.message}`);
+    if (event.type === 'warning') warn(event.text);
     if (event.type === 'note') warn(sentence(event.text));
   }
 
-  /**
-   * @param {unknown} result
-   * @param {string[]} concerns those that have not stopped the call
-   */
-  function succeed(result, concerns) {
-    concerns.filter((text) => !accepted?.includes(text)).forEach(warn);
+  /** @param {unknown} result */
+  function succeed(result) {
     setEnding(outcome(result));
     setStep(next?.(result) ?? null);
   }
 
-  /** @param {string[]} concerns */
-  function ask(concerns) {
+  /** @param {Finding[]} findings */
+  function ask(findings) {
     function run() {
       setEnding(null);
       setStep(null);
-      setAccepted([...(accepted ?? []), ...concerns]);
+      setAccepted([...(accepted ?? []), ...findings.map(({ text }) => text)]);
     }
-    setEnding(html`<${Warnings} title="Nothing is published yet" texts=${concerns} />`);
+    setEnding(html`<${Findings} title="Nothing is published yet" findings=${findings} />`);
     setStep({ label: anyway, danger: true, run });
   }
 
-  /**
-   * @param {Error} error
-   * @param {string[]} concerns
-   */
-  function fail(error, concerns) {
-    if (error instanceof Refusal && error.code === 'not-confirmed') ask(concerns);
+  /** @param {Error} error */
+  function fail(error) {
+    if (error instanceof Refusal && error.findings.length > 0) ask(error.findings);
     else if (error instanceof Refusal && error.code in onRefusal) onRefusal[error.code](error.reason);
     else setEnding(html`<${Notice} tone="danger" title="Failed"><span class="wrap">${error.message}</span><//>`);
   }
   useEffect(() => {
     const call = new AbortController();
-    const concerns = /** @type {string[]} */ ([]);
-    const listen = (/** @type {any} */ event) => (event.type === 'warning' ? concerns.push(event.text) : onEvent(event));
-    post(route, { ...request, accepted }, { signal: call.signal, onEvent: listen }).then((result) => succeed(result, concerns), (error) => fail(error, concerns));
+    post(route, { ...request, accepted }, { signal: call.signal, onEvent }).then(succeed, fail);
     return () => call.abort();
   }, [accepted]);
 
@@ -106,8 +99,15 @@ export function TaskDialog({ title, route, request, outcome, anyway = 'Continue'
   <//>`;
 }
 
-/** @param {{title?: string, texts: string[]}} props */
-export function Warnings({ title, texts }) {
-  if (texts.length === 0) return null;
-  return html`<${Notice} tone="warning" title=${title}>${texts.map((text) => html`<p class="wrap">${text}</p>`)}<//>`;
+/**
+ * Shows the remedies that need no command line.
+ *
+ * @param {{title?: string, findings: Finding[]}} props
+ */
+export function Findings({ title, findings }) {
+  if (findings.length === 0) return null;
+  const remedies = new Set(findings.map(({ remedy }) => remedy).filter((remedy) => remedy && !/--|fileswarm /.test(remedy)));
+  return html`<${Notice} tone="warning" title=${title}>
+    ${findings.map(({ text }) => html`<p class="wrap">${text}</p>`)} ${[...remedies].map((remedy) => html`<p class="wrap">${sentence(remedy)}</p>`)}
+  <//>`;
 }

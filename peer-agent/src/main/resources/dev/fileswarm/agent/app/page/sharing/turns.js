@@ -6,13 +6,13 @@ import { pushedBy } from '/kit/version.js';
 import { SupersededFiles } from '/page/history/superseded.js';
 import { pathGroups } from '/page/sharing/path-groups.js';
 import { DEFAULT_OPTIONS, PushTask, SnapshotOption, UpdateButton, WatchOption, describeOptions, targetOf } from '/page/sharing/publish.js';
-import { TaskDialog, Warnings } from '/page/sharing/task.js';
+import { Findings, TaskDialog } from '/page/sharing/task.js';
 
 /** @import { PathList, PushOptions, Version, WorkingCopy } from '/page/agent/types.js' */
 
 /**
  * @typedef {Record<'added' | 'changed' | 'removed', PathList>} Changes
- * @typedef {{changes: Changes, warnings: {kind: string, text: string}[]}} PushPreview
+ * @typedef {{changes: Changes, findings: import('/page/agent/api.js').Finding[]}} PushPreview
  * @typedef {{version: Version, parts: {changes: Changes, keptEdits: Changes, conflicts: PathList}[]}} UpdatePreview
  */
 
@@ -26,17 +26,17 @@ export function PushAgainDialog({ copy, onUpdate, onClose }) {
   if (consent) return html`<${PushTask} ...${task} request=${{ ...request, ...consent }} />`;
 
   /** @param {PushPreview} preview */
-  const outcome = ({ changes, warnings }) => html`
+  const outcome = ({ changes, findings }) => html`
     <p class="wrap">Publishes <bdi class="mono">${copy.path}</bdi>. ${copy.lastPush && describeOptions(copy.lastPush)}</p>
-    <${Warnings} texts=${warnings.map(({ text }) => text)} />
+    <${Findings} findings=${findings} />
     ${pathGroups('Your edits', [changes], CHANGES) ?? html`<p>No file is edited.</p>`}
     <label class="field">Message (optional) <input name="message" /></label>
     <${SnapshotOption} defaultChecked=${request.options.snapshot} />
     <${WatchOption} path=${copy.path} target=${request.name} />
   `;
   /** @param {PushPreview} preview */
-  function next({ warnings }) {
-    const concerns = warnings.filter(({ kind }) => kind === 'CONCERN').map(({ text }) => text);
+  function next({ findings }) {
+    const concerns = findings.map(({ text }) => text);
     return {
       label: concerns.length > 0 ? 'Push anyway' : 'Push',
       danger: concerns.length > 0,

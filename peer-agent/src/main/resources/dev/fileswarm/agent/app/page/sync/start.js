@@ -150,5 +150,5 @@ function SyncTask({ title, request, onStarted, onClose }) {
     <//>`;
   }
   const onRefusal = step === 'start' ? { 'file-exists': () => setStep('preview') } : {};
-  return html`<${TaskDialog} key=${step} title=${title} route="syncs" request=${{ ...request, keepBoth: step === 'merge' }} outcome=${outcome} onRefusal=${onRefusal} onClose=${onClose} />`;
+  return html`<${TaskDialog} key=${step} title=${title} route="syncs" anyway="Share anyway" request=${{ ...request, keepBoth: step === 'merge' }} outcome=${outcome} onRefusal=${onRefusal} onClose=${onClose} />`;
 }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.platform.files.FileStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,13 +18,13 @@ class LikelySecretsLimitTest {
         Path plain = Files.writeString(folder.resolve("plain"), "text");
         Path secret = Files.writeString(folder.resolve("notes"), "ghp_" + "a1B2".repeat(9));
         FileStatus status = FileStatus.of(plain);
-        LikelySecrets secrets = new LikelySecrets(Set.of(status.identity()), ScanScreen.NONE);
+        LikelySecrets secrets = new LikelySecrets(Set.of(status.identity()));
         for (int i = 0; i < LikelySecrets.MAX_PROBED_FILES; i++) secrets.examine("plain", plain, status, status);
-        secrets.examine(secret);
+        secrets.examine(secret, List.of(secret));
         assertThat(secrets.credentials().paths()).isEmpty();
 
         secrets.allowAnotherSearch();
-        secrets.examine(secret);
+        secrets.examine(secret, List.of(secret));
 
         assertThat(secrets.credentials().paths()).containsExactly(secret.toString());
     }

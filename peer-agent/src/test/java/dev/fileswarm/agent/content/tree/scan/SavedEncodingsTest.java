@@ -59,7 +59,7 @@ class SavedEncodingsTest {
 
     private static void assertIsCredential(Path file) {
         LikelySecrets secrets = new LikelySecrets();
-        secrets.examine(file);
+        secrets.examine(file, List.of(file));
         assertThat(secrets.credentials().paths()).containsExactly(file.toString());
     }
 }

@@ -7,14 +7,10 @@ import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
-import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.artifact.PushWarnings;
-import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.review.Review;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,11 +152,11 @@ class UnfinishedFolderTest extends ScanFixture {
         }));
     }
 
-    private List<String> warnings(ScanResult scan) throws AgentException {
-        List<String> warnings = new ArrayList<>();
-        PushRequest request = PushRequest.of(source, PushTarget.parse("model")).build();
-        PushWarnings.report(
-                request, PushWarnings.of(request, scan.summary(), /* isPrivate= */ false, null), warnings::add);
-        return warnings;
+    private List<String> warnings(ScanResult scan) {
+        Review review = new Review(List.of());
+        review.addFiles(scan.summary(), /* isPrivate= */ false);
+        return review.findings().stream()
+                .map(finding -> finding.text() + "; " + finding.remedy())
+                .toList();
     }
 }

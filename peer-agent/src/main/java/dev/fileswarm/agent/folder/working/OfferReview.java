@@ -1,0 +1,63 @@
+package dev.fileswarm.agent.folder.working;
+
+import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
+import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
+import dev.fileswarm.agent.content.tree.scan.PathSample;
+import dev.fileswarm.agent.service.offer.OfferRequest;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Refusal;
+import dev.fileswarm.agent.service.review.Review;
+import dev.fileswarm.protocol.name.ArtifactId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** The checks of an offer to every machine. Thread-safe. */
+@NullMarked
+public record OfferReview(PrivateFolders privateFolders) {
+    /**
+     * Refuses, or else remembers what the request allows.
+     *
+     * @param filesByOperand the files that are about to be offered, by the file or folder that the user has named
+     */
+    public void enforce(OfferRequest request, Map<Path, List<Path>> filesByOperand)
+            throws Refusal, IOException, InterruptedException {
+        LikelySecrets secrets = new LikelySecrets();
+        IncompleteFiles incomplete = new IncompleteFiles();
+        Map<ArtifactId, PathSample> byArtifact = new TreeMap<>();
+        for (Map.Entry<Path, List<Path>> operand : filesByOperand.entrySet()) {
+            Path named = operand.getKey();
+            if (!Files.exists(named)) continue;
+            secrets.examine(named, operand.getValue());
+            if (!request.watch()) operand.getValue().forEach(incomplete::examine); // a watch waits for them
+            for (ArtifactId artifact : privateFolders.at(RealPaths.of(named)))
+                byArtifact.put(
+                        artifact,
+                        byArtifact.getOrDefault(artifact, PathSample.NONE).with(named.toString()));
+        }
+
+        Allowances allowances = privateFolders.copies().allowances();
+        synchronized (allowances) {
+            Review review = allowances.reviewOffer(request.allowed());
+            byArtifact.forEach((artifact, paths) -> review.add(
+                    Kind.PRIVATE,
+                    paths,
+                    names -> "offering " + names + " lets every machine read files of the private " + artifact,
+                    Advice.of("to let one more machine read the artifact: ").command("readers ARTIFACT add NAME")));
+            review.addSecrets(
+                    "machine",
+                    secrets.credentials(),
+                    secrets.restricted(),
+                    "leave them out, or offer them with --readers");
+            review.addIncomplete(incomplete.found());
+            review.enforce("offered");
+            allowances.rememberOffer(review);
+        }
+    }
+}
