@@ -38,6 +38,9 @@ public interface SubscriptionsService {
     /** Tries the prefix of an archive with the agent's credentials, and fails unless it can be read. */
     BucketAccess checkBucket(BucketPath prefix) throws AgentException, IOException, InterruptedException;
 
+    /** How many versions a subscription must keep so that it deletes none of those that its folder or bucket has been keeping. */
+    int versionsToKeep(Subscription subscription) throws AgentException, IOException, InterruptedException;
+
     /** Returns an entry for each artifact, and at least one for each subscription. */
     List<SubscriptionStatus> list() throws AgentException, IOException;
 

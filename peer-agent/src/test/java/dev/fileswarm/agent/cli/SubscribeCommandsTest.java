@@ -59,6 +59,22 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void subscribing_again_deletes_no_versions_unasked() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+        AgentHomes.succeed(ben, "subscribe", "anna/later", "--into=srv", "--archive", "--keep=20");
+
+        assertThat(ben.run("subscribe", "anna/later", "--into=srv", "--archive", "--json")
+                        .out())
+                .contains("\"keep\":20");
+        var live = ben.run("subscribe", "anna/later", "--into=srv");
+        assertThat(live.status()).isEqualTo(1);
+        assertThat(live.err()).contains("--archive", "unsubscribe");
+        assertThat(ben.run("subscribe", "anna/later", "--into=srv", "--archive", "--keep=2", "--json")
+                        .out())
+                .containsPattern("\"keep\":2\\b");
+    }
+
+    @Test
     void patterns_come_from_options_or_settings_and_are_listed() throws IOException {
         Files.writeString(folder.resolve("anna/app/big.bin"), "left out");
         AgentHomes.succeed(anna, "push", "app");

@@ -39,7 +39,7 @@ class BucketArchiveTest extends BucketScenario {
         run(owner, "push %s file --wait-copies 1", file).expect(0);
         Path hollow =
                 Files.createFile(network.folder("hollow").resolve("nothing")).getParent();
-        run(owner, "push %s hollow --wait-copies 1", hollow).expect(0);
+        run(owner, "push %s hollow --allow empty --wait-copies 1", hollow).expect(0);
         assertThat(bucket.proxy.requests("PUT" + SHARD)).hasSize(1);
         subscribe("vault", "--wait").expect(0);
         assertThat(folder.resolve("vault/store/transit/" + owner + "/model/versions"))
@@ -275,6 +275,21 @@ class BucketArchiveTest extends BucketScenario {
                     .expect(0);
             assertDownloads(owner, "copy", source(version));
         }
+    }
+
+    @Test
+    void a_new_archive_keeps_as_many_versions_as_the_bucket_has() throws IOException {
+        Running first = startArchive("first", "--keep 20");
+        Path notes = folder.resolve("notes");
+        for (int version = 1; version <= 3; version++) {
+            run(owner, "push %s model --wait-copies 1", Files.writeString(notes, "version " + version))
+                    .expect(0);
+        }
+        awaitArchived("first", "v3, v2, v1");
+        first.stop();
+        online(home("second"), "second");
+
+        assertThat(subscribe("second", "--json").expect(0).out()).contains("\"keep\":3");
     }
 
     @Test

@@ -51,6 +51,7 @@ class ReplacedHomeTest {
                     .expect(0);
             await().atMost(Fileswarm.TIMEOUT)
                     .until(() -> archive.run("subscriptions", "--json").out().contains("\"archivedVersions\":[2,1]"));
+            archive.run("unsubscribe", into).expect(0);
             archive.run("subscribe", "anna/model", "--into", into, "--keep", "1", "--wait")
                     .expect(0);
             await().atMost(Fileswarm.TIMEOUT).until(() -> !Files.exists(volume.resolve("versions/v1")));

@@ -15,8 +15,8 @@ import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,18 +88,30 @@ public final class Buckets implements AutoCloseable {
     /** The artifacts of a pattern that have a version below the prefix, as {@code OWNER/NAME}, except those at the given locations. */
     public List<String> storedArtifacts(BucketPath prefix, TagPattern pattern, Set<String> except)
             throws AgentException, IOException, InterruptedException {
+        return List.copyOf(versionCounts(prefix, pattern, except).keySet());
+    }
+
+    /** The highest number of versions that an artifact of the pattern has below the prefix. */
+    public int mostVersions(BucketPath prefix, TagPattern pattern)
+            throws AgentException, IOException, InterruptedException {
+        return versionCounts(prefix, pattern, Set.of()).values().stream().reduce(0, Math::max);
+    }
+
+    private Map<String, Integer> versionCounts(BucketPath prefix, TagPattern pattern, Set<String> except)
+            throws AgentException, IOException, InterruptedException {
         ObjectStore store = shared().store();
         BucketPath owner = prefix.resolve(pattern.owner().lowerCase());
         List<String> names = pattern.name() == null
                 ? store.listFolders(owner)
                 : List.of(pattern.name().value());
-        List<String> stored = new ArrayList<>();
+        Map<String, Integer> counts = new LinkedHashMap<>();
         for (String name : names) {
             BucketPath path = owner.resolve(name);
-            if (!except.contains(path.toString())
-                    && !new ArtifactPrefix(store, path).records().isEmpty()) stored.add(pattern.owner() + "/" + name);
+            if (except.contains(path.toString())) continue;
+            int count = new ArtifactPrefix(store, path).records().size();
+            if (count > 0) counts.put(pattern.owner() + "/" + name, count);
         }
-        return stored;
+        return counts;
     }
 
     /** Releases the leases of all other prefixes. */

@@ -46,6 +46,13 @@ final class SubscriptionErrors {
                                 + ShellWord.of(existing.archive() ? existing.folder() : existing.reference())));
     }
 
+    static AgentException archive(Subscription existing) {
+        return ErrorCode.SUBSCRIPTION_CONFLICT.exception(
+                existing.folder() + " is an archive, and a plain subscription would delete most of its versions",
+                Advice.of("add --archive, or to give those versions up, first run: ")
+                        .command("unsubscribe " + ShellWord.of(existing.folder())));
+    }
+
     /** Takes the word by which {@code unsubscribe} finds the hidden subscription. */
     static AgentException hidden(Subscription stored, String word) {
         return ErrorCode.SUBSCRIPTION_CONFLICT.exception(

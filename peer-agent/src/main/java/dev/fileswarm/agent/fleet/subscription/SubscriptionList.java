@@ -171,6 +171,7 @@ public record SubscriptionList(
             boolean isReplaced =
                     other.folder().equals(added.folder()) && other.pattern().hasArtifactsOf(added.pattern());
             if (!isReplaced) throw SubscriptionErrors.conflict(other);
+            if (other.archive() && !added.archive()) throw SubscriptionErrors.archive(other);
         }
         for (Subscription hidden : stored) {
             if (isHidden(hidden) && hidden.conflictsWith(added))

@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -261,6 +262,19 @@ public final class Subscriptions implements SubscriptionsService, AutoCloseable 
         SubscribedFolder.prepare(subscription);
         known.findInherited(subscription);
         known.setUp(subscription);
+    }
+
+    @Override
+    public synchronized int versionsToKeep(Subscription wanted)
+            throws AgentException, IOException, InterruptedException {
+        requireOpen();
+        for (Subscription former : list.all()) {
+            if (former.folder().equals(wanted.folder()) && former.conflictsWith(wanted))
+                return former.storage().keep();
+        }
+        Optional<BucketPath> bucket = wanted.bucket();
+        return Math.max(
+                Subscription.DEFAULT_KEEP, bucket.isEmpty() ? 0 : buckets.mostVersions(bucket.get(), wanted.pattern()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.cli.command.subscribe;
 
 import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.base.model.BucketPath;
+import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.command.HasTargetVolume;
@@ -94,7 +95,8 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
     @Option(
             names = "--keep",
             paramLabel = "N",
-            description = "Keep this many versions, including the current one (default: 2).")
+            description =
+                    "Keep this many versions, including the current one (default: as many as DIR has kept so far, or 2).")
     int keep = Subscription.DEFAULT_KEEP;
 
     @Option(
@@ -208,6 +210,12 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
         SubscriptionsService subscriptions = agent().start().subscriptions();
         Optional<BucketPath> bucket = subscription.bucket();
         if (bucket.isPresent()) tell(subscriptions.checkBucket(bucket.get()));
+        if (!spec.commandLine().getParseResult().hasMatchedOption("--keep")) {
+            keep = subscriptions.versionsToKeep(subscription);
+            subscription = subscription();
+            if (keep != Subscription.DEFAULT_KEEP)
+                output().note("still keeping " + Count.of(keep, "version") + "; --keep changes that");
+        }
         Subscription masked = CallerUmask.addTo(subscription, invocation());
         subscriptions.subscribe(masked);
         output().done((archive ? "archiving " : "subscribed to ") + subscription.reference() + " in "
