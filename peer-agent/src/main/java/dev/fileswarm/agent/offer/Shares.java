@@ -190,7 +190,16 @@ public final class Shares implements AutoCloseable {
             HashProgress progress = (done, total) -> batch.tell(new AgentEvent.Hashing(name, done, total));
             Optional<SharedEntry> former = sharedFiles.shared(file);
             if (Files.size(file) >= BIG_BYTES) batch.send(); // the files before it do not wait for its end
-            batch.add(sharedFiles.prepare(file, name, layoutOf(request), request.sha1(), progress), former);
+            // A seeded folder is offered at every start, and its mapped files wait.
+            batch.add(
+                    sharedFiles.prepare(
+                            file,
+                            name,
+                            layoutOf(request),
+                            request.sha1(),
+                            /* trustsStamp= */ request.watch(),
+                            progress),
+                    former);
         } catch (IOException | IllegalArgumentException e) {
             batch.refuse(file, ErrorCode.FILE_REFUSED, why(e));
         }

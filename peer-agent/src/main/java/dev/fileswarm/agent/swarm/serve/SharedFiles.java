@@ -107,19 +107,30 @@ public final class SharedFiles implements AutoCloseable {
     public SharedEntry add(
             Path file, String name, LongFunction<ChunkLayout> layoutOf, boolean withSha1, HashProgress progress)
             throws IOException, InterruptedException {
-        HashedEntry prepared = prepare(file, name, layoutOf, withSha1, progress);
+        HashedEntry prepared = prepare(file, name, layoutOf, withSha1, /* trustsStamp= */ true, progress);
         addAll(List.of(prepared));
         return prepared.entry();
     }
 
-    /** As {@link #add(Path, String, LongFunction, boolean, HashProgress)}, but shares nothing until {@link #addAll}. */
+    /**
+     * As {@link #add(Path, String, LongFunction, boolean, HashProgress)}, but shares nothing until {@link #addAll}.
+     *
+     * @param trustsStamp whether an unchanged size and modification time spare reading the file. Both survive {@code cp -p} from a
+     *     reproducible build, and on some file systems a write through a memory map
+     */
     public HashedEntry prepare(
-            Path file, String name, LongFunction<ChunkLayout> layoutOf, boolean withSha1, HashProgress progress)
+            Path file,
+            String name,
+            LongFunction<ChunkLayout> layoutOf,
+            boolean withSha1,
+            boolean trustsStamp,
+            HashProgress progress)
             throws IOException, InterruptedException {
         SafeFileName.offered(name);
         Path path = SharedPath.of(file);
         if (OwnFiles.hold(path)) throw SharedPath.refused(path, "it is one of Fileswarm's private files");
-        Optional<SharedEntry> known = catalogue.shared(path).filter(entry -> isStill(entry, layoutOf, withSha1));
+        Optional<SharedEntry> known =
+                catalogue.shared(path).filter(entry -> trustsStamp && isStill(entry, layoutOf, withSha1));
         if (known.isPresent()) {
             SharedEntry entry = known.get();
 

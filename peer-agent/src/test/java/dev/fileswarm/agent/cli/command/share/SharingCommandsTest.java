@@ -11,6 +11,7 @@ import dev.fileswarm.protocol.content.ContentId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +90,18 @@ class SharingCommandsTest {
         assertThat(anna.run("offer", path, file("b/twin.txt", "twin")).out())
                 .startsWith("offered twin.txt")
                 .contains("\nalready-offered twin.txt");
+    }
+
+    @Test
+    void other_bytes_of_the_same_size_and_time_are_no_repeat() throws IOException {
+        Path path = Path.of(file("build.bin", "first"));
+        FileTime time = Files.getLastModifiedTime(path);
+        anna.run("offer", path.toString());
+        Files.setLastModifiedTime(Files.writeString(path, "other"), time);
+
+        assertThat(anna.run("offer", path.toString()).out())
+                .contains(anna.run("id", path.toString()).out().split(" ", 2)[0])
+                .doesNotContain("already-offered");
     }
 
     @Test
