@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,9 @@ final class WatchLoop {
 
     /** Whether events have come without a gap since the last walk. */
     private volatile boolean isWalked;
+
+    /** A step that has ended in an unforeseen error. It is repeated, and until then nothing proves the folder current. */
+    private volatile WatchMachine.@Nullable Step crashedStep;
 
     WatchLoop(WatchedFolder folder, WatchTiming timing, boolean isRestored, WatchParts parts) {
         this.timing = timing;
@@ -89,7 +93,7 @@ final class WatchLoop {
     }
 
     synchronized WatchStatus status() {
-        return folder.status(machine.isPending() || !isWalked, events.failure());
+        return folder.status(machine.isPending() || !isWalked || crashedStep != null, events.failure());
     }
 
     synchronized void request(WatchMachine.Step step) {
@@ -153,18 +157,26 @@ final class WatchLoop {
     private void run() throws InterruptedException {
         while (true) {
             follow();
-            switch (awaitStep()) {
-                case UPDATE -> update();
-                case PUSH -> push();
-                case PROBE ->
-                    repeat(
-                            WatchMachine.Step.PROBE,
-                            this::probe,
-                            () -> probes.end(WorkBudget.Kind.WAITING, timing.settleNanos()));
-                case WALK -> repeat(WatchMachine.Step.WALK, this::walk, this::pauseAfterWalk);
-                case TIDY -> repeat(WatchMachine.Step.TIDY, this::tidy, timing::routineNanos);
+            WatchMachine.Step step = awaitStep();
+            try {
+                perform(step);
+                if (step == crashedStep) crashedStep = null;
+            } catch (RuntimeException | Error e) {
+                crashedStep = step;
+                request(step);
+                throw e;
             }
             updateInbox();
+        }
+    }
+
+    private void perform(WatchMachine.Step step) throws InterruptedException {
+        switch (step) {
+            case UPDATE -> update();
+            case PUSH -> push();
+            case PROBE -> repeat(step, this::probe, () -> probes.end(WorkBudget.Kind.WAITING, timing.settleNanos()));
+            case WALK -> repeat(step, this::walk, this::pauseAfterWalk);
+            case TIDY -> repeat(step, this::tidy, timing::routineNanos);
         }
     }
 
