@@ -2,6 +2,7 @@ package dev.fileswarm.protocol;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -17,6 +18,9 @@ import org.apache.commons.io.input.BOMInputStream;
  * "Unicode" and the {@code >} of Windows PowerShell write UTF-16 with a mark.
  */
 public final class SavedText {
+    /** For tokens, keys and bundles of certificates. */
+    public static final int MAX_BYTES = 4 << 20;
+
     private final byte[] bytes;
     private final int markBytes;
     private final Charset charset;
@@ -32,6 +36,20 @@ public final class SavedText {
             charset = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : unmarked;
         } catch (IOException e) {
             throw new UncheckedIOException(e); // an array cannot fail to be read
+        }
+    }
+
+    /**
+     * Reads a file that a user has named or written, and closes it. It may be a device or a pipe, so its size proves nothing.
+     *
+     * @throws IOException if it has more than the limit, which is a whole number of KiB
+     */
+    public static byte[] read(InputStream file, int maxBytes) throws IOException {
+        try (file) {
+            byte[] bytes = file.readNBytes(maxBytes + 1);
+            if (bytes.length <= maxBytes) return bytes;
+            throw new IOException("it is larger than "
+                    + (maxBytes % (1 << 20) == 0 ? (maxBytes >> 20) + " MiB" : (maxBytes >> 10) + " KiB"));
         }
     }
 

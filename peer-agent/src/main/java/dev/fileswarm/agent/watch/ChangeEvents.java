@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.watch;
 
 import dev.fileswarm.agent.content.store.Volume;
+import dev.fileswarm.agent.content.tree.TreeLimits;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.platform.files.FileStatus;
@@ -53,7 +54,9 @@ final class ChangeEvents implements AutoCloseable {
         isLocal = new Volume(folder).isLocal();
         events = FolderEvents.start(
                 folder,
-                path -> !path.endsWith(ScanOptions.IGNORE_FILE) && options.leavesOut(folder, path),
+                // The first folder that is too deep causes the push that refuses it.
+                path -> path.getNameCount() - folder.getNameCount() > TreeLimits.MAX_DEPTH + 1
+                        || (!path.endsWith(ScanOptions.IGNORE_FILE) && options.leavesOut(folder, path)),
                 path -> {
                     if (path.equals(folder) || path.endsWith(ScanOptions.IGNORE_FILE)) renew();
                     onChange.accept(path);

@@ -64,6 +64,17 @@ class WatchHoldsTest extends WatchFixture {
     }
 
     @Test
+    void folders_that_are_nested_too_deeply_hold_it_until_they_are_gone() throws Exception {
+        watch(5);
+        Files.createDirectories(folder.resolve("d/".repeat(400)));
+        Files.move(folder.resolve("d"), docs.resolve("d"));
+        assertThat(awaitVersion(1, State.HELD).problem()).contains("256 levels");
+
+        Files.move(docs.resolve("d"), folder.resolve("d"));
+        awaitVersion(1, State.CURRENT);
+    }
+
+    @Test
     void an_ignored_draft_may_get_its_final_name() throws Exception {
         write(".fileswarmignore", "/sub/*.tmp");
         write("sub/x.tmp", "saved");

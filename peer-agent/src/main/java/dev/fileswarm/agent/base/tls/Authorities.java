@@ -1,9 +1,9 @@
 package dev.fileswarm.agent.base.tls;
 
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.signing.Certificates;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -80,9 +80,7 @@ public record Authorities(SSLSocketFactory sockets, X509TrustManager manager) {
     }
 
     private static List<Certificate> read(String file) throws IOException, CertificateException {
-        try (InputStream in = new FileInputStream(file)) {
-            return List.copyOf(Certificates.authorities(in.readAllBytes()));
-        }
+        return List.copyOf(Certificates.authorities(SavedText.read(new FileInputStream(file), SavedText.MAX_BYTES)));
     }
 
     private static Authorities trusting(Collection<Certificate> certificates)

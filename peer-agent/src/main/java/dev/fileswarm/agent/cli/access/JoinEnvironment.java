@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.CertificatePin;
 import dev.fileswarm.agent.tracker.http.JoinLink;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.signing.Certificates;
 import dev.fileswarm.protocol.signing.JoinSecret;
 import java.io.IOException;
@@ -116,7 +117,8 @@ public record JoinEnvironment(Surroundings surroundings) {
     }
 
     private String secret(String name) {
-        String text = new String(read(name), StandardCharsets.US_ASCII).strip();
+        String text =
+                new SavedText(read(name), StandardCharsets.UTF_8).lenient().strip();
         if (isSecret(text)) return text;
         throw CommandFailure.usage(describe(name) + " holds no secret", "it needs 24 to 128 random letters and digits");
     }

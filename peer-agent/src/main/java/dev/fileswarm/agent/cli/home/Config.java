@@ -9,6 +9,7 @@ import dev.fileswarm.agent.content.store.DurableFiles;
 import dev.fileswarm.agent.content.store.StoreException;
 import dev.fileswarm.agent.platform.files.FileAccess;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.protocol.SavedText;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -29,6 +30,9 @@ import java.util.function.Consumer;
  * Changes to a read-only file are kept beside it, as {@link ConfigChanges}.
  */
 public final class Config {
+    /** Parsing can take a hundred times as much memory. */
+    private static final int MAX_FILE_BYTES = 256 << 10;
+
     /** Every setting there is; another word in the file is an error, since it is most likely a misspelt one. */
     public static final Set<String> KEYS = new TreeSet<>(Set.of(
             "name",
@@ -131,7 +135,7 @@ public final class Config {
         String table = "[[" + key + "]] in " + home.file(HomeFile.CONFIG);
         try {
             return table
-                    + TomlText.lineOfTable(TextFiles.read(home.file(HomeFile.CONFIG)), key, position)
+                    + TomlText.lineOfTable(textOf(home.file(HomeFile.CONFIG)), key, position)
                             .map(line -> ", line " + line)
                             .orElse("");
         } catch (IOException e) {
@@ -242,7 +246,7 @@ public final class Config {
         String setting = "\"" + key + "\" in " + file;
         try {
             return setting
-                    + TomlText.lineOf(TextFiles.read(file), key)
+                    + TomlText.lineOf(textOf(file), key)
                             .map(line -> ", line " + line)
                             .orElse("");
         } catch (IOException e) {
@@ -266,7 +270,7 @@ public final class Config {
         try {
             DurableFiles.write(
                     exists && Files.isSymbolicLink(file) ? file.toRealPath() : file,
-                    changes.applyTo(exists ? TextFiles.read(file) : HEADER));
+                    changes.applyTo(exists ? textOf(file) : HEADER));
             return true;
         } catch (StoreException e) {
             if (!exists || e.kind() == StoreException.Kind.DISK_FULL) throw e;
@@ -290,7 +294,7 @@ public final class Config {
     private static Map<String, Object> readFile(Path file) {
         if (!Files.exists(file)) return Map.of();
         try {
-            Map<String, Object> values = TomlText.parse(TextFiles.read(file));
+            Map<String, Object> values = TomlText.parse(textOf(file));
             for (String key : values.keySet()) {
                 if (!KEYS.contains(key)) throw unknownKey(file, key);
             }
@@ -301,6 +305,10 @@ public final class Config {
             throw new CommandFailure(
                     ErrorCode.BAD_CONFIG, "cannot read the settings in " + file, e.getMessage(), "correct the file");
         }
+    }
+
+    private static String textOf(Path file) throws IOException {
+        return SavedText.decode(SavedText.read(Files.newInputStream(file), MAX_FILE_BYTES));
     }
 
     private static CommandFailure unknownKey(Path file, String key) {

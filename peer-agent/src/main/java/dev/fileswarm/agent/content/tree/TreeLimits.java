@@ -18,6 +18,9 @@ public final class TreeLimits {
     /** No index within the other limits is larger. */
     public static final long MAX_INDEX_BYTES = 1L << 30;
 
+    /** How many folders may be nested below a shared one. The format allows more, but a walk takes stack and time for each. */
+    public static final int MAX_DEPTH = 256;
+
     private TreeLimits() {}
 
     static void requireIndexSize(long sizeBytes) throws InvalidIndexException {

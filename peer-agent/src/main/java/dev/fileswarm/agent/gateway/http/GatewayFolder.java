@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.store.PrivateFiles;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.protocol.SavedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -87,6 +88,9 @@ public final class GatewayFolder {
     }
 
     private static String read(Path file) throws IOException {
-        return Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+        return new SavedText(
+                        SavedText.read(Files.newInputStream(file), SavedText.MAX_BYTES), StandardCharsets.ISO_8859_1)
+                .lenient()
+                .strip();
     }
 }

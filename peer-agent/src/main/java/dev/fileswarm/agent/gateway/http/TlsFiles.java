@@ -2,6 +2,7 @@ package dev.fileswarm.agent.gateway.http;
 
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.signing.Certificates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,11 +82,12 @@ public record TlsFiles(Path certificate, Path key) {
 
     private static byte[] read(Path file) throws AgentException {
         try {
-            return Files.readAllBytes(file);
+            return SavedText.read(Files.newInputStream(file), SavedText.MAX_BYTES);
         } catch (NoSuchFileException e) {
             throw unusable("no such file: " + file, "check the path");
         } catch (IOException e) {
-            throw unusable("cannot read " + file, "check that it is a file which the agent's user may read");
+            throw unusable(
+                    "cannot read " + file, "check that it is a file of at most 4 MiB which the agent's user may read");
         }
     }
 

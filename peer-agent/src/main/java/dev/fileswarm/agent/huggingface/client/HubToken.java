@@ -35,7 +35,13 @@ public final class HubToken {
         Optional<Path> file = savedFile(environment);
         if (isDisabled || file.isEmpty()) return Optional.empty();
         try {
-            String saved = new SavedText(Files.readAllBytes(file.get()), StandardCharsets.UTF_8).lenient();
+            if (Files.size(file.get()) > SavedText.MAX_BYTES)
+                throw ErrorCode.BAD_HUB_SETTING.exception(
+                        file.get() + " is larger than 4 MiB, and so is no token", "copy the token again, or remove it");
+            String saved = new SavedText(
+                            SavedText.read(Files.newInputStream(file.get()), SavedText.MAX_BYTES),
+                            StandardCharsets.UTF_8)
+                    .lenient();
             return saved.isBlank()
                     ? Optional.empty()
                     : Optional.of(new HubToken(saved, file.get().toString()));

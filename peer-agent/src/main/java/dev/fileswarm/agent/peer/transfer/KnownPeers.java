@@ -30,6 +30,7 @@ public final class KnownPeers {
     /** A line with other characters has been saved in an encoding that would hide its pin. */
     private static final Pattern COMMENT_OR_ASCII = Pattern.compile("(?s)#.*|[\\s!-~]*");
 
+    private static final int MAX_LINES = 50_000;
     private static final long LOCK_START = Disk.current().lockStart();
 
     private final Path file;
@@ -131,7 +132,10 @@ public final class KnownPeers {
 
     private List<String> lines() throws IOException {
         UnusableFileException.refuseFolder(file);
-        List<String> lines = Files.exists(file) ? read().lenient().lines().toList() : List.of();
+        List<String> lines = Files.exists(file)
+                ? read().lenient().lines().limit(MAX_LINES + 1).toList()
+                : List.of();
+        if (lines.size() > MAX_LINES) throw tooLarge();
         for (int number = 1; number <= lines.size(); number++) {
             if (!COMMENT_OR_ASCII.matcher(lines.get(number - 1).trim()).matches())
                 throw new UnusableFileException(
@@ -144,7 +148,16 @@ public final class KnownPeers {
 
     /** Pins are ASCII, so a comment may be in any encoding that includes it. */
     private SavedText read() throws IOException {
-        return new SavedText(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+        if (Files.size(file) > SavedText.MAX_BYTES) throw tooLarge();
+        return new SavedText(
+                SavedText.read(Files.newInputStream(file), SavedText.MAX_BYTES), StandardCharsets.ISO_8859_1);
+    }
+
+    private UnusableFileException tooLarge() {
+        return new UnusableFileException(
+                file + " has more than 4 MiB or 50,000 lines",
+                "delete the lines that are not pins, or those of former trackers",
+                null);
     }
 
     private Optional<PeerKey> find(List<String> lines, String trackerId, PeerName name) throws IOException {

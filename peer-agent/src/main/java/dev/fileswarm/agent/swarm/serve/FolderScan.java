@@ -2,7 +2,9 @@ package dev.fileswarm.agent.swarm.serve;
 
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.content.tree.RealPaths;
+import dev.fileswarm.agent.content.tree.TreeLimits;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +22,15 @@ public final class FolderScan {
     public static List<Path> files(Path folder) throws IOException {
         List<Path> files = new ArrayList<>();
         Path root = RealPaths.of(folder);
-        walk(root, root, ignored -> {}, (file, attributes) -> files.add(file));
+        walk(root, root, below -> requireShallow(root, below), (file, attributes) -> files.add(file));
         files.sort(null);
         return files;
+    }
+
+    private static void requireShallow(Path root, Path folder) throws FileSystemException {
+        if (folder.getNameCount() - root.getNameCount() > TreeLimits.MAX_DEPTH)
+            throw new FileSystemException(
+                    root.toString(), null, "it has folders more than " + TreeLimits.MAX_DEPTH + " levels deep");
     }
 
     interface OnFolder {

@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,16 @@ class KnownPeersTest {
         known.pin("u", alice, second);
 
         assertThat(Files.readString(file, charset)).isEqualTo(text.formatted(second) + "u Alice " + second + "\n");
+    }
+
+    @Test
+    void aFileOverItsLimitsIsRefused() throws IOException {
+        Files.createDirectories(file.getParent());
+        for (String text : List.of("#\n".repeat(50_001), "#".repeat(5 << 20))) {
+            Files.writeString(file, text);
+            assertThatThrownBy(() -> known.pin("t", alice, second))
+                    .hasMessageContainingAll(file.toString(), "4 MiB or 50,000 lines");
+        }
     }
 
     @Test

@@ -1,11 +1,13 @@
 package dev.fileswarm.tracker.startup.data;
 
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.platform.FileAccess;
 import dev.fileswarm.tracker.shared.DurableFiles;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.failure.StartFailures;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -78,7 +80,13 @@ public record DataFolder(Path path) {
     public String readSecret(TrackerFile name) {
         try {
             Path file = file(name);
-            return Files.exists(file) ? Files.readString(file).strip() : null;
+            return Files.exists(file)
+                    ? new SavedText(
+                                    SavedText.read(Files.newInputStream(file), SavedText.MAX_BYTES),
+                                    StandardCharsets.UTF_8)
+                            .lenient()
+                            .strip()
+                    : null;
         } catch (IOException e) {
             throw StartFailure.failed("cannot read " + file(name) + ": " + StartFailures.reason(e));
         }

@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.startup.data;
 
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.protocol.signing.Certificates;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
@@ -46,8 +47,9 @@ public record ServerCertificate(Path certificate, Path privateKey, byte[] finger
 
     private static byte[] fingerprintOf(Path certificate) {
         try {
-            X509Certificate first =
-                    Certificates.chain(Files.readAllBytes(certificate)).getFirst();
+            X509Certificate first = Certificates.chain(
+                            SavedText.read(Files.newInputStream(certificate), SavedText.MAX_BYTES))
+                    .getFirst();
             return MessageDigest.getInstance("SHA-256")
                     .digest(first.getPublicKey().getEncoded());
         } catch (GeneralSecurityException | IOException e) {

@@ -1,6 +1,7 @@
 package dev.fileswarm.tracker.startup.mongo;
 
 import com.mongodb.ConnectionString;
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.signing.Certificates;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.failure.StartFailures;
@@ -107,7 +108,7 @@ final class MongoTls {
 
     private static <T> T read(String setting, String file, Parser<T> parser) {
         try {
-            return parser.parse(Files.readAllBytes(Path.of(file)));
+            return parser.parse(SavedText.read(Files.newInputStream(Path.of(file)), SavedText.MAX_BYTES));
         } catch (IOException e) {
             throw StartFailure.wrong("cannot read " + setting + " " + file + ": " + StartFailures.reason(e));
         } catch (CertificateException | IllegalStateException | IllegalArgumentException e) {

@@ -3,6 +3,7 @@ package dev.fileswarm.tracker.startup.mongo;
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCredential;
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.failure.StartFailures;
 import java.io.IOException;
@@ -25,8 +26,6 @@ public record MongoUri(String text, String source, Optional<SSLContext> tls) {
     public static final String FILE_OPTION = "--mongodb-file";
     public static final String VARIABLE = "FILESWARM_MONGODB_URI";
     public static final String DEFAULT_DATABASE = "fileswarm";
-
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** Returns the URI from either option, or else from the environment; empty selects the embedded store. */
     public static Optional<MongoUri> resolve(
@@ -63,7 +62,10 @@ public record MongoUri(String text, String source, Optional<SSLContext> tls) {
 
     private static String read(Path file) {
         try {
-            return Files.readString(file).replace(BYTE_ORDER_MARK, "").strip();
+            return SavedText.decode(SavedText.read(Files.newInputStream(file), SavedText.MAX_BYTES))
+                    .strip();
+        } catch (IllegalArgumentException e) {
+            throw StartFailure.wrong("cannot read " + FILE_OPTION + " " + file + ": " + e.getMessage());
         } catch (IOException e) {
             throw StartFailure.wrong("cannot read " + FILE_OPTION + " " + file + ": " + StartFailures.reason(e));
         }

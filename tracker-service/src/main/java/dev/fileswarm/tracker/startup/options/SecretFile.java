@@ -1,5 +1,6 @@
 package dev.fileswarm.tracker.startup.options;
 
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.failure.StartFailures;
 import java.io.IOException;
@@ -19,7 +20,9 @@ public final class SecretFile {
     /** No error quotes the content. */
     public static String read(String option, Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII).strip();
+            String text = new SavedText(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
+                    .lenient()
+                    .strip();
             if (text.length() <= 128 && text.matches("[A-Za-z0-9_+/-]{24,}={0,2}")) return text;
             throw StartFailure.wrong(option + " " + file
                     + " must hold 24 to 128 random letters and digits, as from: openssl rand -hex 20");

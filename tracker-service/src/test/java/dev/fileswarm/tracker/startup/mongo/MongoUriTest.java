@@ -46,6 +46,15 @@ class MongoUriTest {
     }
 
     @Test
+    void a_file_may_be_in_utf_16_and_has_a_limit() throws IOException {
+        Path file = Files.writeString(folder.resolve("uri"), "mongodb://db\r\n", StandardCharsets.UTF_16);
+        assertThat(MongoUri.resolve(null, file, Map.of())).isNotNull();
+
+        Files.write(file, new byte[5 << 20]);
+        assertThatThrownBy(() -> MongoUri.resolve(null, file, Map.of())).hasMessageContaining("larger than 4 MiB");
+    }
+
+    @Test
     void an_empty_file_is_an_error() throws IOException {
         Path file = Files.createFile(folder.resolve("uri"));
 

@@ -1,8 +1,10 @@
 package dev.fileswarm.agent.bucket.s3.sdk;
 
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.protocol.SavedText;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -58,12 +60,16 @@ final class Roles {
 
     private String readToken(Path file) {
         try {
-            String token = Files.readString(file).strip();
+            String token = new SavedText(
+                            SavedText.read(Files.newInputStream(file), SavedText.MAX_BYTES), StandardCharsets.UTF_8)
+                    .lenient()
+                    .strip();
             redactor.add(token);
             return token;
         } catch (IOException e) {
             throw new CredentialException(
-                    "cannot read the token in " + file, "check that it exists, and that this account may read it");
+                    "cannot read the token in " + file,
+                    "check that it exists, has at most 4 MiB, and that this account may read it");
         }
     }
 

@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.commons.io.input.BoundedInputStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -73,6 +74,8 @@ import picocli.CommandLine.Parameters;
         })
 @OptionGroup(title = "Restore or replace a key", options = "--key --former-key --lost-key --disown --drop --yes")
 public final class JoinCommand extends Command {
+    private static final int MAX_LINK_BYTES = 4_096;
+
     private static final int MAX_NAMESAKES = 100;
 
     @Parameters(index = "0", paramLabel = "LINK", description = "The join link, in quotes; - reads it from stdin.")
@@ -221,8 +224,12 @@ public final class JoinCommand extends Command {
 
     private JoinLink parse() throws IOException {
         if (link.equals("-")) {
-            BufferedReader in =
-                    new BufferedReader(new InputStreamReader(surroundings().in(), StandardCharsets.UTF_8));
+            BufferedReader in = new BufferedReader(new InputStreamReader(
+                    BoundedInputStream.builder()
+                            .setInputStream(surroundings().in())
+                            .setMaxCount(MAX_LINK_BYTES)
+                            .get(),
+                    StandardCharsets.UTF_8));
             link = Objects.requireNonNullElse(in.readLine(), "");
         }
         try {

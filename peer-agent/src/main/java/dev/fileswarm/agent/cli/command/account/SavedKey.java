@@ -18,6 +18,7 @@ import dev.fileswarm.agent.tracker.SignOn;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class SavedKey {
         byte[] bytes = source.toString().equals("-")
                 ? surroundings.in().readNBytes(MAX_BYTES)
                 : read(surroundings.resolve(source), option);
-        return new String(bytes, StandardCharsets.UTF_8);
+        return new SavedText(bytes, StandardCharsets.UTF_8).lenient();
     }
 
     private static PeerIdentity parse(String pem, String option) {

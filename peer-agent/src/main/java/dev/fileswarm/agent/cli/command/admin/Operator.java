@@ -16,6 +16,7 @@ import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.agent.tracker.http.TrackerProxy;
 import dev.fileswarm.agent.tracker.http.TrackerUnreachableException;
 import dev.fileswarm.agent.tracker.machine.Machine;
+import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.io.InputStream;
@@ -152,7 +153,7 @@ final class Operator implements AutoCloseable {
     }
 
     private static String read(InputStream in, String source) throws IOException {
-        return validated(new String(in.readNBytes(MAX_TOKEN_FILE_BYTES), StandardCharsets.US_ASCII), source);
+        return validated(new SavedText(in.readNBytes(MAX_TOKEN_FILE_BYTES), StandardCharsets.UTF_8).lenient(), source);
     }
 
     private static String validated(String text, String source) {

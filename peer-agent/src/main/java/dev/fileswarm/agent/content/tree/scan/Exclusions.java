@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.Bytecode;
 import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.DesktopFiles;
 import dev.fileswarm.agent.content.tree.GlobList;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.SavedText;
 import java.io.IOException;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rules that leave entries of one folder out of a tree. Immutable. */
@@ -33,10 +34,14 @@ final class Exclusions {
             "\\.~lock\\..+#|lu\\d\\w+\\.tmp|~\\$.+", // LibreOffice, Microsoft Office
             "\\.goutputstream-\\w+|.+___jb_(?:tmp|old)___")); // GNOME, JetBrains
 
+    private static final Pattern ESCAPED_LETTER = Pattern.compile("\\\\[\\p{L}\\p{N}]");
     private static final Set<LeftOutReason> ONLY_FOR_NEW_PATHS =
             Set.of(LeftOutReason.IGNORED, LeftOutReason.CONFLICT, LeftOutReason.EDITOR_FILE);
 
-    private static final int MAX_IGNORE_FILE_BYTES = 16 << 20;
+    /** The ignore files that apply in one folder are in memory together, where each name and each wildcard is an object. */
+    private static final int MAX_IGNORE_BYTES = 1 << 20;
+
+    private static final int MAX_IGNORE_PARTS = 50_000;
 
     private final ScanOptions options;
 
@@ -68,15 +73,36 @@ final class Exclusions {
         Path file = folder.resolve(ScanOptions.IGNORE_FILE);
         if (!Files.isRegularFile(file)) return this;
         try {
-            if (Files.size(file) > MAX_IGNORE_FILE_BYTES)
-                throw new IllegalArgumentException(
-                        "it has more than " + Count.size(MAX_IGNORE_FILE_BYTES) + " of patterns");
-            return withIgnoreFile(SavedText.decode(Files.readAllBytes(file)), depth);
+            if (Files.size(file) > MAX_IGNORE_BYTES) throw ScanException.largeIgnoreFile(file);
+            String text = SavedText.decode(SavedText.read(Files.newInputStream(file), MAX_IGNORE_BYTES));
+            if (isTooLarge(rules.stream().map(Rule::text).collect(Collectors.joining()) + text))
+                throw ScanException.largeIgnoreFile(file);
+            text.lines().forEach(Exclusions::refuseWindowsPath);
+            return withIgnoreFile(text, depth);
+        } catch (ScanException e) {
+            throw e;
         } catch (IllegalArgumentException e) {
             throw ScanException.invalidIgnoreFile(file, String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw ScanException.readFailed(file, e);
         }
+    }
+
+    /** Git reads {@code data\raw} as {@code dataraw}, which would publish the folder that the user means to leave out. */
+    private static void refuseWindowsPath(String line) {
+        if (!line.startsWith("#")
+                && ESCAPED_LETTER.matcher(line.replace("\\\\", "/")).find())
+            throw new IllegalArgumentException(
+                    "invalid pattern " + TreePaths.quote(line) + ": write / between folders, not a backslash");
+    }
+
+    private static boolean isTooLarge(String patterns) {
+        return patterns.length() > MAX_IGNORE_BYTES
+                || patterns.replace("\r\n", "\n")
+                                .chars()
+                                .filter(c -> "\r\n/*?[".indexOf(c) >= 0)
+                                .count()
+                        > MAX_IGNORE_PARTS;
     }
 
     /** The rules for a subfolder that is taken, before its own ignore file is added. */

@@ -25,8 +25,12 @@ final class FolderWalk {
     /** An entry takes a few system calls, during which a virtual thread keeps its carrier. */
     private static final int STEPS_PER_ENTRY = 2_048;
 
+    /** A push records the texts of all ignore files. */
+    private static final int MAX_IGNORE_CHARS = 4 << 20;
+
     private static final StatusReader FROM_DISK = location -> FileStatus.of(location, LinkOption.NOFOLLOW_LINKS);
 
+    private final Path root;
     private final ScanOptions options;
     private final Visitor visitor;
     private final @Nullable FolderCache cache;
@@ -37,6 +41,8 @@ final class FolderWalk {
 
     /** The folders being walked, by which a loop is recognized. */
     private final List<FileStatus> ancestors = new ArrayList<>();
+
+    private long ignoreChars;
 
     /** Receives the entries, each with its path below the root and its place on disk. */
     interface Visitor {
@@ -70,7 +76,8 @@ final class FolderWalk {
         FileStatus read(Path location) throws IOException;
     }
 
-    private FolderWalk(ScanOptions options, @Nullable FolderCache cache, Visitor visitor) {
+    private FolderWalk(Path root, ScanOptions options, @Nullable FolderCache cache, Visitor visitor) {
+        this.root = root;
         this.cache = cache;
         this.options = options;
         this.visitor = visitor;
@@ -79,7 +86,8 @@ final class FolderWalk {
     static void walk(Source folder, ScanOptions options, @Nullable FolderCache cache, Visitor visitor)
             throws IOException, InterruptedException {
         if (cache != null) cache.beginWalk(folder);
-        new FolderWalk(options, cache, visitor).enter(folder.root(), folder.status(), new Exclusions(options));
+        new FolderWalk(folder.root(), options, cache, visitor)
+                .enter(folder.root(), folder.status(), new Exclusions(options));
     }
 
     /** Whether the path's bytes survive decoding. The JDK replaces those that do not by U+FFFD. */
@@ -95,9 +103,16 @@ final class FolderWalk {
 
     private void enter(Path folder, FileStatus status, Exclusions outer) throws IOException, InterruptedException {
         if (ancestors.stream().anyMatch(status::isSameFile)) throw ScanException.linkLoop(folder);
+        if (names.size() > TreeLimits.MAX_DEPTH)
+            throw ScanException.overLimit(
+                    PathNames.current().locate(root, names.getFirst()),
+                    "it has folders more than " + TreeLimits.MAX_DEPTH + " levels deep");
         ancestors.add(status);
         CachedFolder cached = cache == null ? null : cache.find(folder, status);
         Exclusions exclusions = cached == null || cached.hasIgnoreFile() ? outer.inside(folder, names.size()) : outer;
+        ignoreChars += exclusions.ignoreFileAt(names.size()).map(String::length).orElse(0);
+        if (ignoreChars > MAX_IGNORE_CHARS)
+            throw ScanException.overLimit(root, "its ignore files have more than 4 MiB together");
         visitor.entered(names, folder, exclusions);
         if (cached == null) listAndVisit(folder, status, exclusions);
         else visitAll(folder, cached, exclusions);

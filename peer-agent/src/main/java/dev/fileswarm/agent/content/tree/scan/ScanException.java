@@ -137,6 +137,15 @@ public final class ScanException extends IOException {
                 Kind.INVALID_IGNORE_FILE, "use", file, why, "correct the file; the syntax is that of .gitignore");
     }
 
+    static ScanException largeIgnoreFile(Path file) {
+        return new ScanException(
+                Kind.INVALID_IGNORE_FILE,
+                "use",
+                file,
+                "with the ignore files above it, it has more than 1 MiB, or more than 50,000 names and wildcards",
+                "name folders, or use wildcards, instead of listing files");
+    }
+
     static ScanException notShareable(Path source, String why) {
         return new ScanException(Kind.NOT_SHAREABLE, "share", source, why, "name another file or folder");
     }

@@ -105,6 +105,16 @@ class SharingCommandsTest {
     }
 
     @Test
+    void a_folder_that_is_nested_too_deeply_is_refused() throws IOException {
+        file("deep/" + "d/".repeat(257) + "file", "text");
+
+        var ran = anna.run("offer", folder.resolve("deep").toString());
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err()).contains("256 levels");
+    }
+
+    @Test
     void the_same_name_and_content_are_a_repeat_from_any_path() throws IOException {
         String path = file("a/copy.txt", "copy");
 

@@ -11,6 +11,7 @@ import dev.fileswarm.agent.content.tree.NameCollision;
 import dev.fileswarm.agent.content.tree.TestTree;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
+import dev.fileswarm.agent.content.tree.TreeLimits;
 import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
@@ -356,7 +357,43 @@ class TreeScannerTest extends ScanFixture {
         shell("truncate -s 3G .fileswarmignore");
 
         assertThat(assertFails(this::scan, ScanException.Kind.INVALID_IGNORE_FILE, ".fileswarmignore"))
-                .hasMessageContaining("16.0 MiB");
+                .hasMessageContaining("1 MiB");
+    }
+
+    @Test
+    void ignore_files_count_with_those_above_them_and_all_together() throws Exception {
+        String names = "name\r\n".repeat(25_000);
+        new TestTree().file(".fileswarmignore", names).writeFolder(source);
+        Files.writeString(Files.createDirectory(source.resolve("a")).resolve(".fileswarmignore"), names);
+        scan();
+
+        Files.writeString(source.resolve("a/.fileswarmignore"), names + "*");
+        assertFails(this::scan, ScanException.Kind.INVALID_IGNORE_FILE, "a/.fileswarmignore");
+
+        for (String name : List.of("a", "b", "c", "d", "e"))
+            Files.writeString(
+                    Files.createDirectories(source.resolve(name)).resolve(".fileswarmignore"), "#".repeat(850_000));
+        assertThat(assertFails(this::scan, ScanException.Kind.OVER_LIMIT, "")).hasMessageContaining("4 MiB");
+    }
+
+    @Test
+    void a_windows_path_in_an_ignore_file_is_refused_instead_of_matching_nothing() throws Exception {
+        new TestTree().file(".fileswarmignore", "# C:\\data\n\\#a\nb\\\\c\n").writeFolder(source);
+        scan();
+
+        Files.writeString(source.resolve(".fileswarmignore"), "data\\patients");
+        assertThat(assertFails(this::scan, ScanException.Kind.INVALID_IGNORE_FILE, ".fileswarmignore"))
+                .hasMessageContaining("write / between folders");
+    }
+
+    @Test
+    void folders_may_be_nested_up_to_the_limit() throws Exception {
+        Path deepest = Files.createDirectories(source.resolve("d/".repeat(TreeLimits.MAX_DEPTH)));
+        Files.writeString(deepest.resolve("file"), "text");
+        assertThat(scan().bytesRead()).isEqualTo(4);
+
+        Files.createDirectory(deepest.resolve("d"));
+        assertThat(assertFails(this::scan, ScanException.Kind.OVER_LIMIT, "d")).hasMessageContaining("256 levels");
     }
 
     @Test
