@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.watch;
 
+import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -62,7 +64,7 @@ final class SyncStart {
     private final List<String> allowed;
 
     /** Fails if the folder cannot be synced. */
-    SyncStart(WatchParts parts, SyncRequest request, List<WatchRecord> others) throws AgentException, IOException {
+    SyncStart(WatchParts parts, SyncRequest request, List<WatchRecord> others) throws AgentException, IOException, InterruptedException {
         Reference tag = parts.publisher().tagOf(request.target());
         Path path = RealPaths.ofNearest(Path.of(request.path()));
         this.parts = parts;
@@ -89,6 +91,32 @@ final class SyncStart {
         }
         this.version = isOwn && parts.publisher().currentVersion(request.target()) == null ? null : folder.readTag();
         this.role = folder.readRole();
+        if (version != null && request.target().owner() == null) requireMeant(version);
+    }
+
+    /** A user who shares another folder under a name that is taken expects a new, private artifact. */
+    private void requireMeant(ArtifactVersion existing) throws AgentException, IOException, InterruptedException {
+        boolean invites = !request.writers().isEmpty() || !request.readers().isEmpty();
+        if (!(invites || (isPublic() && hasFiles())) || ancestry().isPresent()) return;
+        String members = (request.writers().isEmpty() ? "" : " --with " + String.join(",", request.writers()))
+                + (request.readers().isEmpty() ? "" : " --readers " + String.join(",", request.readers()));
+        String free = findFreeName();
+        throw ErrorCode.NAME_REFUSED.exception(
+                "nothing was synced, because " + existing.artifact() + " is another folder, which "
+                        + (isPublic() ? "every machine can read" : "has readers of its own") + "; name this one "
+                        + free + ", or name it " + existing.artifact() + " to merge the two",
+                Advice.ofCommand("sync " + ShellWord.of(settings.path()) + " " + free + members));
+    }
+
+    private String findFreeName() throws AgentException, IOException {
+        for (int number = 2; ; number++) {
+            String name = OfferNames.artifactName(request.target().name().value(), number);
+            if (parts.publisher().currentVersion(PushTarget.parse(name)) == null) return name;
+        }
+    }
+
+    private boolean isPublic() {
+        return version != null && !version.scope().isPrivate();
     }
 
     private void requireUsable(Path path, List<WatchRecord> others) throws AgentException {
@@ -135,8 +163,8 @@ final class SyncStart {
 
     SyncPreview preview(AgentListener listener) throws AgentException, IOException, InterruptedException {
         long present = role == SyncRole.WRITER && hasFiles() ? countFiles() : 0;
-        if (version == null) return new SyncPreview(settings.target(), role, true, false, 0, present, 0);
-        if (!hasFiles()) return new SyncPreview(settings.target(), role, false, false, version.files(), 0, 0);
+        if (version == null) return new SyncPreview(settings.target(), role, true, false, false, 0, present, 0);
+        if (!hasFiles()) return new SyncPreview(settings.target(), role, false, false, isPublic(), version.files(), 0, 0);
         UpdatePreview update;
         try {
             update = parts.sync().estimates().preview(folder.requestFor(version, role, PATIENCE), listener);
@@ -154,8 +182,7 @@ final class SyncStart {
                 settings.target(),
                 role,
                 false,
-                ancestry().isEmpty(),
-                changes.added().count() + changes.changed().count(),
+                ancestry().isEmpty(), isPublic(), changes.added().count() + changes.changed().count(),
                 role == SyncRole.READER
                         ? 0
                         : Math.max(0, extra) + update.keptEdits().changed().count() + conflicts,

@@ -8,7 +8,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param isNew whether it would create the artifact
  * @param isMerge whether the folder has files, but is no working copy of the artifact
+ * @param isPublic whether every machine can read the artifact
  */
 @NullMarked
 public record SyncPreview(
-        Reference tag, SyncRole role, boolean isNew, boolean isMerge, long fetched, long published, long setAside) {}
+        Reference tag, SyncRole role, boolean isNew, boolean isMerge, boolean isPublic, long fetched, long published, long setAside) {}

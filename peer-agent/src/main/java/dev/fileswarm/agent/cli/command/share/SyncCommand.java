@@ -166,7 +166,7 @@ public final class SyncCommand extends Command {
 
     private SyncRequest confirmMerge(SyncRequest request, SyncPreview preview) {
         String merge =
-                request.path() + " has files already; merging it with " + preview.tag() + " would " + describe(preview);
+                request.path() + " has files already; merging it with " + preview.tag() + (preview.isPublic() ? ", which every machine can read," : "") + " would " + describe(preview);
         Confirmation confirmation = new Confirmation(invocation());
         if (keepsBoth) output().note(merge);
         else if (!confirmation.isInteractive() || !confirmation.ask(merge + ". Go on?"))

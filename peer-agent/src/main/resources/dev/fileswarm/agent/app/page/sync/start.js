@@ -131,10 +131,11 @@ export function JoinDialog({ invitation, onClose }) {
 function SyncTask({ title, request, onStarted, onClose }) {
   const [step, setStep] = useState(/** @type {'start' | 'preview' | 'merge'} */ ('start'));
   if (step === 'preview') {
-    /** @param {{fetched: number, published: number, setAside: number}} preview */
-    const outcome = ({ fetched, published, setAside }) => html`
+    /** @param {{isPublic: boolean, fetched: number, published: number, setAside: number}} preview */
+    const outcome = ({ isPublic, fetched, published, setAside }) => html`
       <p class="wrap"><bdi class="mono">${request.path}</bdi> has files already.</p>
       <p>Merging fetches ${count(fetched, 'file')}, sends ${published} of yours to the others, and keeps ${setAside} of yours under other names.</p>
+      ${isPublic && html`<p>${request.name} is public, so every machine can then read your files.</p>`}
     `;
     const next = () => ({ label: 'Merge', run: () => setStep('merge') });
     return html`<${TaskDialog} key=${step} title=${title} route="syncs/preview" request=${{ ...request, keepBoth: true }} outcome=${outcome} next=${next} onClose=${onClose} />`;
