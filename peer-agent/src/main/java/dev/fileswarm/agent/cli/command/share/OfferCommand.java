@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -86,26 +88,21 @@ public final class OfferCommand extends Command {
             output().result(RecordFields.of(new OfferReport(0, 0, 0)));
             return ExitStatus.OK;
         }
-        FailuresAmongMany missing = new FailuresAmongMany(invocation());
-        OfferRequest request = request(missing);
+        OfferRequest request = request();
         limits.requireSense();
         limits.requireNoAgent(agent());
         if (!readers.isEmpty()) {
             OffersToReaders offers = new OffersToReaders(invocation(), ReaderOptions.parse(readers), request.allowed());
-            return finish(offers.offer(request.paths(), limits, missing), missing);
+            return finish(offers.offer(request.paths(), limits));
         }
         List<String> toOffer = pushOrExplainFolders(request);
-        if (toOffer.isEmpty()) {
-            missing.endIfAny();
-            return ExitStatus.OK;
-        }
+        if (toOffer.isEmpty()) return ExitStatus.OK;
         OfferRequest rest =
                 new OfferRequest(toOffer, request.chunks(), request.chunkSize(), sha1, false, request.allowed());
-        return finish(offer(agent().start(limits), rest), missing);
+        return finish(offer(agent().start(limits), rest));
     }
 
-    private ExitStatus finish(OfferReport report, FailuresAmongMany missing) {
-        missing.endIfAny();
+    private ExitStatus finish(OfferReport report) {
         output().result(RecordFields.of(report));
         return report.refused() == 0 ? ExitStatus.OK : ExitStatus.FAILED;
     }
@@ -149,7 +146,8 @@ public final class OfferCommand extends Command {
         return toOffer;
     }
 
-    private OfferRequest request(FailuresAmongMany missing) throws IOException {
+    /** Fails unless every operand exists. */
+private OfferRequest request() throws IOException, AgentException, InterruptedException {
         if (chunks != null && chunkSize != null) {
             throw CommandFailure.usage("--chunks cannot be combined with --chunk-size", "leave one of them out");
         }
@@ -162,23 +160,21 @@ public final class OfferCommand extends Command {
         }
         Long chunkBytes = chunkSize == null ? null : (Long) Sizes.parse(chunkSize, "--chunk-size");
         List<String> paths = new ArrayList<>();
-        List<String> notFound = new ArrayList<>();
+        Map<String, CommandFailure> notFound = new LinkedHashMap<>();
         for (Path file : files) {
             try {
                 paths.add(find(file).toString());
             } catch (CommandFailure e) {
-                missing.add(e);
-                notFound.add(file.toString());
+                notFound.put(file.toString(), e);
             }
         }
-        if (readers.isEmpty()) new RecipientQuestion(invocation()).beforeOffer(paths, notFound);
-        return new OfferRequest(
-                paths,
-                chunks,
-                chunkBytes,
-                sha1,
-                false,
-                allow.allowed(surroundings(), paths.stream().map(Path::of).toList()));
+        List<String> allowed = allow.allowed(surroundings(), paths.stream().map(Path::of).toList());
+        if (!readers.isEmpty() || !new RecipientQuestion(invocation(), allowed).beforeOffer(paths, List.copyOf(notFound.keySet()))) {
+            FailuresAmongMany missing = new FailuresAmongMany(invocation());
+            notFound.values().forEach(missing::add);
+            missing.endIfAny();
+        }
+        return new OfferRequest(paths, chunks, chunkBytes, sha1, false, allowed);
     }
 
     private Path find(Path file) {

@@ -29,10 +29,9 @@ import org.jspecify.annotations.NullMarked;
 /** Runs and reports {@code offer --readers}. */
 @NullMarked
 record OffersToReaders(Invocation invocation, List<String> readers, List<String> allowed) {
-    /** A file that fails is added to {@code failures}, and does not stop the others. */
-    OfferReport offer(List<String> paths, LimitOptions limits, FailuresAmongMany failures)
-            throws IOException, AgentException, InterruptedException {
-        if (paths.isEmpty()) failures.endIfAny();
+    /** Reviews all files first. One whose push fails then does not stop the others. */
+    OfferReport offer(List<String> paths, LimitOptions limits) throws IOException, AgentException, InterruptedException {
+        FailuresAmongMany failures = new FailuresAmongMany(invocation);
         PrivateOffers offers = new PrivateOffers(invocation.agent().start(limits));
         List<String> answered = new Confirmation(invocation).reviewed("Offer anyway?", allowed, words -> {
             PrivateOffers.review(
@@ -57,7 +56,8 @@ record OffersToReaders(Invocation invocation, List<String> readers, List<String>
                 failures.add(e);
             }
         }
-        return new OfferReport(created, unchanged, 0);
+        failures.endIfAny();
+return new OfferReport(created, unchanged, 0);
     }
 
     private static boolean concernsEveryFile(AgentException failure) {

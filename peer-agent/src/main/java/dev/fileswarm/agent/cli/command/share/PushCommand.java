@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
@@ -143,7 +144,7 @@ public final class PushCommand extends Command implements Resumable {
     @Mixin
     AllowOption allow = new AllowOption();
 
-    @Option(names = "--if-current", description = "Push nothing if the tag's version has changes that PATH lacks.")
+    @Option(names = "--if-current", description = "Push nothing if the tag's version has changes that PATH lacks, even if PATH is no working copy.")
     boolean ifCurrent;
 
     @Mixin
@@ -193,8 +194,8 @@ public final class PushCommand extends Command implements Resumable {
         String reused = reusedPath();
         Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
         watch.check(invocation());
-        if (name != null && followsExclude(name))
-            new RecipientQuestion(invocation()).afterExclude(source, name, dryRun, limits);
+        RecipientQuestion operands = new RecipientQuestion(invocation(), allow.allowed(surroundings(), List.of(source)));
+if (name != null && followsExclude(name)) operands.afterExclude(source, name, dryRun, limits);
         if (!dryRun) {
             limits.requireSense();
             limits.requireNoAgent(agent());
@@ -209,6 +210,7 @@ public final class PushCommand extends Command implements Resumable {
                 .flag(Flag.ALLOW_EMPTY, allowEmpty || allow.words().contains(Finding.Kind.EMPTY.word()))
                 .allowed(allow.allowed(surroundings(), List.of(source)))
                 .flag(Flag.IF_CURRENT, ifCurrent)
+.flag(Flag.ATTENDED, new Confirmation(invocation()).isInteractive())
                 .flag(Flag.DEFAULT_NAME, name == null)
                 .reuse(reused)
                 .readers(readers.readers())
@@ -218,7 +220,7 @@ public final class PushCommand extends Command implements Resumable {
         Optional<ReaderList> formerReaders = setsReaders
                 ? agent().start(limits).readers().checkReplace(request.target().artifact(), readers.readers())
                 : Optional.empty();
-        if (!setsReaders && name != null) new RecipientQuestion(invocation()).beforePush(path, name, limits);
+        if (!setsReaders && name != null) operands.beforePush(path, name, limits);
         input.checkTarget(request, limits);
         long startNanos = System.nanoTime();
         PushReport report = input.use(request, () -> pushMakingRoom(request));

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -24,24 +26,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Asks a person whose operand seems to mean something else, before every machine can read the files: a recipient, as in
- * {@code push review.pdf ben}, or a second path to exclude.
+ * Stops a command whose operand seems to mean something else, before every machine can read the files: a recipient, as in
+ * {@code push review.pdf ben}, or a second path to exclude.  
  */
 @NullMarked
-record RecipientQuestion(Invocation invocation) {
-    /** Fails unless the person wants a new public artifact of that name. */
+record RecipientQuestion(Invocation invocation, List<String> allowed) {
+    /** Fails unless the user wants a new public artifact of that name. */
     void beforePush(Path path, String name, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
-        if (!new Confirmation(invocation).isInteractive() || !namesReaders(name) || artifactExists(name, limits))
-            return;
+        if (!namesReaders(name) || artifactExists(name, limits)) return;
         String command = Files.isDirectory(invocation.surroundings().resolve(path)) ? "push " : "offer ";
         confirm(
-                "this makes an artifact named " + name + ", which every machine can read",
-                command + ShellWord.of(path),
-                name);
+                name + " looks like a recipient, but this makes an artifact of that name, which every machine can read",
+                "Share with every machine?",
+                toReaders(command + ShellWord.of(path), name));
     }
 
-    /** For a name that follows a pattern, as when a shell expands {@code --exclude *.log}. A script is only warned. */
+    /** For a name that follows a pattern, as when a shell expands {@code --exclude *.log}. */
     void afterExclude(Path source, String name, boolean isDryRun, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
         Path typed = invocation
@@ -50,37 +51,41 @@ record RecipientQuestion(Invocation invocation) {
                 .resolve(PathNames.current().parse(name));
         boolean isInSource = Files.exists(source.resolve(name)) || (typed.startsWith(source) && Files.exists(typed));
         if (!isInSource || typed.equals(source) || (!isDryRun && artifactExists(name, limits))) return;
-        invocation
-                .output()
-                .warn(name + " is taken as the artifact's name, and is not left out; --exclude takes one pattern");
-        Confirmation confirmation = new Confirmation(invocation);
-        if (isDryRun || !confirmation.isInteractive() || confirmation.ask("Push anyway?")) return;
-        throw new CommandFailure(
-                ErrorCode.NOT_CONFIRMED, "nothing was pushed", "write --exclude " + ShellWord.of(name));
+        String doubt = name + " is taken as the artifact's name, and is not left out; --exclude takes one pattern";
+        if (isDryRun) invocation.output().warn(doubt);
+        else confirm(doubt, "Push anyway?", Advice.of("write --exclude " + ShellWord.of(name) ));
     }
 
-    /** The same for {@code offer}, where a recipient is an operand that does not name a file. */
-    void beforeOffer(List<String> files, List<String> missing) throws IOException {
-        if (files.isEmpty() || !new Confirmation(invocation).isInteractive()) return;
-        List<String> readers = new ArrayList<>();
+    /**
+     * The same for {@code offer}, where a recipient is an operand that does not name a file.
+     *
+     * @return whether all missing operands are recipients, and the user wants to offer the files to every machine all the same
+     */
+    boolean beforeOffer(List<String> files, List<String> missing) throws IOException, AgentException, InterruptedException {
+        if (files.isEmpty() || missing.isEmpty()) return false;
         for (String word : missing) {
-            if (namesReaders(word)) readers.add(word);
+            if (!namesReaders(word)) return false;
         }
-        if (readers.isEmpty()) return;
+        String readers = String.join(",", missing);
         confirm(
-                "every machine can read an offer without --readers",
-                files.stream().map(ShellWord::of).collect(Collectors.joining(" ", "offer ", "")),
-                String.join(",", readers));
+                readers + " looks like a recipient, but every machine can read an offer without --readers",
+                "Share with every machine?",
+                toReaders(files.stream().map(ShellWord::of).collect(Collectors.joining(" ", "offer ", "")), readers));
+        return true;
     }
 
-    private void confirm(String effect, String command, String readers) {
-        invocation.output().warn(readers + " looks like a recipient, but " + effect);
-        if (new Confirmation(invocation).ask("Share with every machine?")) return;
-        throw new CommandFailure(
-                ErrorCode.NOT_CONFIRMED,
-                "nothing was shared",
-                Advice.of("share only with " + readers + ", adding your other options: ")
-                        .command(command + " --readers " + readers));
+    private static Advice toReaders(String command, String readers) {
+        return Advice.of("share only with " + readers + ", adding your other options: ")
+                .command(command + " --readers " + readers);
+    }
+
+    private void confirm(String doubt, String question, Advice remedy) throws IOException, AgentException, InterruptedException {
+        new Confirmation(invocation).reviewed(question, allowed, words -> {
+            Review review = new Review(words);
+            review.add(Finding.Kind.NAME, doubt, remedy);
+            review.enforce("shared");
+            return words;
+        });
     }
 
     /** Only the operator can list groups, so a group is known by its {@code @}. */

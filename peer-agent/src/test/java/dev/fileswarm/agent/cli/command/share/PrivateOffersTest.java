@@ -135,6 +135,9 @@ class PrivateOffersTest {
 
         assertThat(ran.status()).isNotZero();
         assertThat(ran.err()).contains("Share with every machine?", "review --readers " + recipient);
+var script = anna.run(command, "review", recipient);
+assertThat(script.status()).isOne();
+assertThat(script.err()).contains("review --readers " + recipient, "--allow name");
         assertThat(anna.run("shares").out()).doesNotContain("review");
     }
 
@@ -154,16 +157,19 @@ class PrivateOffersTest {
     }
 
     @Test
-    void a_wrong_reader_shares_nothing_and_a_wrong_file_does_not_stop_the_others() throws IOException {
+    void a_wrong_reader_or_a_missing_file_shares_nothing_and_a_folder_does_not_stop_the_others() throws IOException {
         write("notes/.memo", "memo");
         assertThat(anna.run("offer", "notes/.memo", "--readers", "ben,nobody").status())
                 .isEqualTo(3);
         assertThat(anna.run("offer", "notes/.memo", "--readers", "").status()).isEqualTo(2);
         assertThat(anna.run("shares").out()).doesNotContain("memo");
 
-        var ran = anna.run("offer", "notes", "missing", "notes/.memo", "--readers", "ben,@lab,anna");
+        assertThat(anna.run("offer", "missing", "notes/.memo", "--readers", "ben").status()).isEqualTo(3);
+        assertThat(anna.run("shares").out()).doesNotContain("memo");
+
+        var ran = anna.run("offer", "notes", "notes/.memo", "--readers", "ben,@lab,anna");
         assertThat(ran.status()).isNotZero();
-        assertThat(ran.err()).contains("is a folder", "missing", "@lab got no message", "readers save .memo as memo");
+        assertThat(ran.err()).contains("is a folder", "@lab got no message", "readers save .memo as memo");
         assertThat(ran.out()).contains("sent to ben: fileswarm get anna/memo\n");
     }
 

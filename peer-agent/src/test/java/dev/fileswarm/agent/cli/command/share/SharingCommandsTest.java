@@ -243,12 +243,12 @@ class SharingCommandsTest {
     }
 
     @Test
-    void a_missing_file_does_not_stop_the_other_offers() throws IOException {
+    void a_missing_file_stops_the_offer_before_anything_is_shared() throws IOException {
         var ran = anna.run("offer", "absent.txt", file("present.txt", "present"));
 
         assertThat(ran.status()).isEqualTo(3);
         assertThat(ran.err()).contains("absent.txt");
-        assertThat(ran.out()).contains("offered present.txt");
+        assertThat(anna.run("shares").out()).doesNotContain("present.txt");
     }
 
     @Test
