@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.content.tree.TreeIndex;
+import java.nio.file.Files;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.DesktopFiles;
@@ -95,6 +97,19 @@ public final class Checkout implements Closeable {
     /** The index of that version. */
     public Path indexFile() {
         return copy.baseFiles().index();
+    }
+
+    /** Whether a build has made the folder anew since its last push. A backup has older files, or files that an update has brought. */
+    boolean isRebuilt(TreeIndex now) throws IOException {
+        if (now.isSingleFile() || copy.state().place().isSameFile(Place.of(path()))) return false;
+        for (TreeEntry entry : base.entries()) {
+            if (entry instanceof TreeEntry.File && !isOwn(entry)) return false;
+        }
+        for (TreeEntry entry : now.entries()) {
+            if (entry instanceof TreeEntry.File
+                    && Files.getLastModifiedTime(PathNames.current().locate(path(), entry.path())).toMillis() < copy.state().sequence()) return false;
+        }
+        return true;
     }
 
     public boolean isWhole() {

@@ -104,10 +104,8 @@ public final class PushReview {
 
     private Lineage compareWith(@Nullable ArtifactVersion current)
             throws AgentException, IOException, InterruptedException {
-        TagComparison.Result result = comparison.with(current, request.has(Flag.IF_CURRENT));
-        result.concern().ifPresent(text -> review.add(Kind.STALE, text, result.advice()));
         comparedVersion = current == null ? 0 : current.number();
-        return result.base();
+return comparison.with(current, request, review);
     }
 
     public ScannedFolder folder() {

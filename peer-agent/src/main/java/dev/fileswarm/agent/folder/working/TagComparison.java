@@ -1,5 +1,9 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -40,51 +44,67 @@ public record TagComparison(
     }
 
     /**
-     * The outcome.
+     * Adds a finding if the push would drop something of the tag's version, and returns the versions that the new one builds on. A fresh build
+     * is meant to replace that version, whatever it has.
      *
-     * @param base the versions that the new one builds on
-     * @param concern says which changes of another writer the push would drop
-     * @param advice how to keep them
+     * @param current null for a new tag
+     * @throws AgentException instead of a finding, if the request has {@link Flag#IF_CURRENT}
      */
-    record Result(Lineage base, Optional<String> concern, Advice advice) {
-        Result(Lineage base, Optional<String> concern) {
-            this(base, concern, Advice.NONE);
-        }
-    }
-
-    /**
-     * Compares the folder with the tag's version, which is null for a new tag.
-     *
-     * @param ifCurrent whether to fail unless the folder includes that version
-     */
-    Result with(@Nullable ArtifactVersion current, boolean ifCurrent)
+    Lineage with(@Nullable ArtifactVersion current, PushRequest request, Review review)
             throws AgentException, IOException, InterruptedException {
         FolderHistory history = folder.history();
         Lineage own = history.lineage();
-        if (current == null) return new Result(own, Optional.empty());
-        Lineage merged = own.union(Lineage.of(current));
-        if (current.tree().equals(folder.tree())) return new Result(merged, Optional.empty());
-        if (current.number() == skipped) return new Result(own, Optional.empty());
-        if (history.equalsTree(current.tree()) || own.contains(current.number())) return buildingOn(merged, current);
-        boolean hasBase =
-                !history.parts().isEmpty() && history.parts().getLast().path().isEmpty();
         boolean isPart = !history.parts().isEmpty() && history.lacksPaths();
-        if (!isPart && !ifCurrent && !hasOtherWriter(current, own)) return buildingOn(own, current);
+        if (current == null) {
+            if (isPart) review.add(Kind.DELETION, folder.path() + " has only a part of " + folder.artifact() + ", so the new version would lack the rest", toUpdate(ofBase()));
+            return own;
+        }
+        Lineage merged = own.union(Lineage.of(current));
+        if (current.tree().equals(folder.tree())) return merged;
+        if (current.number() == skipped) return own;
+        if (history.equalsTree(current.tree()) || own.contains(current.number())) return buildingOn(merged, current, review);
 
+        boolean isRequired = isPart || request.has(Flag.IF_CURRENT);
+        if (!isRequired && !folder.isBuiltOnBy(current) && !hasOtherWriter(current, own)) return buildingOn(own, current, review);
         Optional<PathList> dropped = droppedFrom(current);
-        if (dropped.isPresent() && dropped.get().count() == 0) return buildingOn(merged, current);
+        if (dropped.isPresent() && dropped.get().count() == 0) return buildingOn(merged, current, review);
+        if (!isRequired && (wasRolledBackTo(current) || (!request.has(Flag.ATTENDED) && isFreshBuild())))
+            return buildingOn(own, current, review);
+
         String problem = folder.path() + (isPart ? " has only a part of " : " is not based on ") + current.reference()
                 + ", which " + current.pushedBy() + " has pushed; "
                 + dropped.map(paths -> "pushing it drops what that version has at " + paths.names())
                         .orElse("pushing it drops that version's changes, which no online machine can list");
-        String get = "get " + ShellWord.of(folder.target()) + " -o "
-                + (!hasBase ? "FOLDER" : ShellWord.of(folder.path().toString()));
-        String advice = !hasBase
-                ? "to build on that version, make your changes in a download of it"
-                : "to build on that version, update the folder before you push";
-        Advice withCommand = Advice.of(advice + ": ").command(get);
-        if (ifCurrent) throw ErrorCode.NOT_CURRENT.exception("nothing was pushed, because " + problem, withCommand);
-        return new Result(own, Optional.of(problem + "; " + advice), withCommand);
+        Advice remedy = toUpdate(folder.target());
+        if (request.has(Flag.IF_CURRENT)) throw ErrorCode.NOT_CURRENT.exception("nothing was pushed, because " + problem, remedy);
+        boolean isCurrentPart = isPart && history.parts().stream().allMatch(part -> part.version().lineage().contains(current.number()));
+        review.add(isCurrentPart ? Kind.DELETION : Kind.STALE, problem, remedy);
+        return own;
+    }
+
+    private boolean isFreshBuild() throws IOException {
+        Checkout checkout = folder.checkout();
+        return checkout == null || checkout.isRebuilt(folder.index());
+    }
+
+    /** Whether the folder has had a later version of this tag. */
+    private boolean wasRolledBackTo(ArtifactVersion current) {
+        FolderHistory history = folder.history();
+        return history.tag().equals(folder.target().selector().toString())
+                && !history.parts().isEmpty()
+                && history.parts().stream().allMatch(part -> part.version().number() > current.number());
+    }
+
+    private Reference ofBase() {
+        return folder.artifact().at(new Reference.Tag(folder.history().tag()));
+    }
+
+    private Advice toUpdate(Reference tag) {
+        List<Part> parts = folder.history().parts();
+        String get = "get " + ShellWord.of(tag) + " -o ";
+        return parts.isEmpty() || !parts.getLast().path().isEmpty()
+                ? Advice.of("to build on that version, make your changes in a download of it: ").command(get + "FOLDER")
+                : Advice.of("to build on that version, update the folder before you push: ").command(get + ShellWord.of(folder.path().toString()));
     }
 
     /** Returns the concern if the folder, which is about to become a new artifact, belongs to another one. */
@@ -122,8 +142,8 @@ public record TagComparison(
     }
 
     /** Leaving a path out is not deleting it. A push that drops other writers' files that way builds on nothing, so their folders keep them. */
-    private Result buildingOn(Lineage base, ArtifactVersion current) throws AgentException, IOException {
-        if (!folder.hasExclusions()) return new Result(base, Optional.empty());
+    private Lineage buildingOn(Lineage base, ArtifactVersion current, Review review) throws AgentException, IOException {
+        if (!folder.hasExclusions()) return base;
         PathList dropped = ScannedFolder.pathsOf(folder.changes()
                 .filter(pair -> pair.next() == null
                         && !folder.isOwn(pair.any())
@@ -131,7 +151,7 @@ public record TagComparison(
                                 PathNames.current()
                                         .locate(folder.path(), pair.any().path()),
                                 LinkOption.NOFOLLOW_LINKS)));
-        if (dropped.count() == 0) return new Result(base, Optional.empty());
+        if (dropped.count() == 0) return base;
         Set<String> writers = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         writers.add(current.pushedBy());
         List<ArtifactVersion> known = versions.recent(current.artifact().latest()).stream()
@@ -141,10 +161,9 @@ public record TagComparison(
         if (known.size() < base.size())
             writers.add(current.owner().toString()); // stands for the authors of pruned versions
         writers.remove(signer.value());
-        if (writers.isEmpty()) return new Result(base, Optional.empty());
-        return new Result(
-                Lineage.NONE,
-                Optional.of("the exclusions of this push drop files of " + current.reference() + " that "
-                        + String.join(" or ", writers) + " has pushed: " + dropped.names()));
+        if (writers.isEmpty()) return base;
+        review.add(Kind.DELETION, "the exclusions of this push drop files of " + current.reference() + " that "
+                        + String.join(" or ", writers) + " has pushed: " + dropped.names(), Advice.of("narrow the patterns"));
+        return Lineage.NONE;
     }
 }

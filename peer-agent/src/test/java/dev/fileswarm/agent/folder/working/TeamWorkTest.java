@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.service.review.Refusal;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -292,9 +293,17 @@ class TeamWorkTest {
                 assertThat(trees().resolve(Reference.parse(ARTIFACT)).version().number())
                         .isEqualTo(latest.number());
             } else {
-                trees().push(request, this::hear);
+                trees().push(overriding(request), this::hear);
                 pushed();
             }
+        }
+
+        /** A push that drops changes is refused until it allows that. */
+        private PushRequest overriding(PushRequest request) throws Exception {
+            if (model.droppedBy(expected, disk()).isEmpty()) return request;
+            Refusal refusal = (Refusal) failureOf(() -> trees().push(request, NOBODY));
+            refusal.texts().forEach(text -> hear(new AgentEvent.Warning(text)));
+            return request.toBuilder().allowed(List.of("deletion", "stale")).build();
         }
 
         private void pushed() throws Exception {
@@ -320,13 +329,14 @@ class TeamWorkTest {
             if (disk().equals(model.latest())) return;
             log("crashes in a push");
             download("", false);
-            agents.tracker.intercept(request -> {
+PushRequest push = overriding(request(ARTIFACT));
+agents.tracker.intercept(request -> {
                 if (request.getMethod().equals("POST") && request.getTarget().endsWith("/versions"))
                     agents.tracker.respond(request);
                 else if (!request.getTarget().endsWith("/versions/" + (latest.number() + 1))) return null;
                 return FakeTracker.problem(503, "store-unavailable", "Not now.");
             });
-            failureOf(() -> trees().push(request(ARTIFACT), this::hear));
+            failureOf(() -> trees().push(push, this::hear));
             agents.stop(name);
             agents.tracker.away(false);
             AgentInternals.of(agents.agent(name)).recoverPushes(Instant.now());
@@ -366,7 +376,7 @@ class TeamWorkTest {
         }
 
         private PushRequest request(String artifact) {
-            return PushRequest.of(folder, PushTarget.parse(artifact)).build();
+            return PushRequest.of(folder, PushTarget.parse(artifact)).allowed(List.of("deletion")).build();
         }
 
         private TreesService trees() throws Exception {

@@ -238,7 +238,8 @@ class PushRulesTest extends TwoWritersFixture {
         assertThat(ok(push(ben, bens))).doesNotContain("warning");
         Files.writeString(bens.resolve(".fileswarmignore"), "*.log\ntrain/");
 
-        assertThat(ok(push(ben, bens))).contains("anna has pushed: \"train/c\", \"train/d\"");
+        assertThat(failed(push(ben, bens))).contains("anna has pushed: \"train/c\", \"train/d\"");
+ok(push(ben, bens, "--allow", "deletion"));
         assertThat(failed(get(anna, annas))).contains("train/c");
     }
 
@@ -310,7 +311,8 @@ class PushRulesTest extends TwoWritersFixture {
 
         assertThat(failed(annaTyping("n").run(line))).contains("Push anyway?", "--exclude train");
         assertThat(ok(run(anna, new String[] {"--dry-run"}, line))).contains("train is taken as the artifact's name");
-        assertThat(ok(anna.run(line))).contains("train is taken as the artifact's name");
+        assertThat(failed(anna.run(line))).contains("train is taken as the artifact's name");
+ok(run(anna, new String[] {"--allow", "name"}, line));
         assertThat(ok(anna.run(line))).doesNotContain("is taken as");
         assertThat(ok(anna.run("push", annas.toString(), "plan", "--exclude", "test")))
                 .doesNotContain("is taken as");

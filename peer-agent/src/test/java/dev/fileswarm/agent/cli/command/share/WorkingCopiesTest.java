@@ -73,13 +73,12 @@ class WorkingCopiesTest extends TwoWritersFixture {
     }
 
     @Test
-    void a_script_that_drops_a_change_is_warned_and_the_change_stays_available() throws IOException {
+    void a_change_that_a_push_may_drop_stays_available() throws IOException {
         benPushesPlan();
         Files.writeString(annas.resolve("notes"), "by anna");
 
-        assertThat(ok(push(anna, annas, "--strict")))
-                .contains("warning", "ben has pushed", "\"plan\"")
-                .doesNotContain("\"notes\"");
+        assertThat(failed(push(anna, annas))).contains("ben has pushed", "\"plan\"").doesNotContain("\"notes\"");
+ok(push(anna, annas, "--allow", "stale"));
         assertThat(ok(get(ben, bens)))
                 .contains("lacks the changes that you have pushed as v2", "kept your changes to \"plan\"");
         assertThat(bens.resolve("plan")).hasContent("by ben");
@@ -93,10 +92,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
     @Test
     void history_keeps_a_dropped_change_that_is_edited_again() throws IOException {
         benPushesPlan();
-        Files.writeString(annas.resolve("notes"), "by anna");
-        ok(push(anna, annas));
-        ok(get(ben, bens));
-        Files.writeString(bens.resolve("plan"), "by ben, later");
+        Files.writeString(annas.resolve("notes"), "by anna"); ok(push(anna, annas, "--allow", "stale")); ok(get(ben, bens)); Files.writeString(bens.resolve("plan"), "by ben, later");
         ok(push(ben, bens));
 
         ok(ben.run(
@@ -109,8 +105,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
     void without_an_ancestor_an_update_replaces_nothing_that_was_pushed_from_here() throws IOException {
         benPushesPlan();
         Files.writeString(annas.resolve("notes"), "by anna");
-        ok(push(anna, annas));
-        homes.stop(ben);
+        ok(push(anna, annas, "--allow", "stale")); homes.stop(ben);
         Folders.deleteRecursively(StoreFile.HISTORY.in(HomeFile.STORE.in(ben.home())));
         homes.start(ben, "ben");
 
@@ -147,7 +142,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
     void a_dry_run_finds_what_the_push_would_drop() throws IOException {
         benPushesPlan();
 
-        assertThat(ok(push(anna, annas, "--dry-run"))).contains("warning", "\"plan\"");
+        assertThat(failed(push(anna, annas, "--dry-run"))).contains("\"plan\"");
         assertThat(failed(push(anna, annas, "--dry-run", "--if-current"))).contains("\"plan\"");
         assertThat(latest()).isEqualTo(2);
     }
@@ -216,7 +211,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
 
         assertThat(failed(push(ben, part, "--if-current")))
                 .contains("only a part", "\"notes\", \"plan\", \"test/a\", \"test/b\"");
-        assertThat(ok(push(ben, unrelated))).contains("is not based on", "\"plan\"");
+        assertThat(failed(push(ben, unrelated, "--if-current"))).contains("is not based on", "\"plan\"");
     }
 
     @Test
@@ -225,7 +220,8 @@ class WorkingCopiesTest extends TwoWritersFixture {
         ok(push(ben, bens));
         ok(get(anna, annas));
 
-        assertThat(ok(push(anna, annas, "--exclude", "*.log"))).contains("ben has pushed: \"run.log\"");
+        assertThat(failed(push(anna, annas, "--exclude", "*.log"))).contains("ben has pushed: \"run.log\"");
+ok(push(anna, annas, "--exclude", "*.log", "--allow", "deletion"));
         assertThat(failed(get(ben, bens))).contains("run.log");
     }
 
@@ -315,9 +311,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
 
     @Test
     void a_pushed_deletion_that_another_writer_undoes_is_named() throws IOException {
-        Files.delete(bens.resolve("plan"));
-        ok(push(ben, bens));
-        ok(push(anna, annas));
+        Files.delete(bens.resolve("plan")); ok(push(ben, bens)); ok(push(anna, annas, "--allow", "stale"));
 
         assertThat(ok(get(ben, bens)))
                 .contains("lacks the changes that you have pushed as v2", "kept your deletion of \"plan\"");
