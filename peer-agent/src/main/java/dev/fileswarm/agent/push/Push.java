@@ -186,7 +186,9 @@ final class Push implements AutoCloseable {
 
                 @Override
                 public boolean isConditional() {
-                    return request.has(Flag.IF_CURRENT) || review.folder().checkout() != null || supervisor.kind() == ServedCopy.Watched.BY_WATCH;
+                    return request.has(Flag.IF_CURRENT)
+                            || review.folder().checkout() != null
+                            || supervisor.kind() == ServedCopy.Watched.BY_WATCH;
                 }
 
                 @Override

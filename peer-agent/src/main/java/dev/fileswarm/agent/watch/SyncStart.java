@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.watch;
 
-import dev.fileswarm.agent.service.artifact.PushTarget;
-import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -18,6 +16,7 @@ import dev.fileswarm.agent.push.PushSupervisor;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.artifact.SyncPreview;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
@@ -31,6 +30,7 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.error.TreeProblems;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentListener;
+import dev.fileswarm.agent.service.offer.OfferNames;
 import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.agent.service.review.Finding.Kind;
 import dev.fileswarm.agent.service.review.Review;
@@ -64,7 +64,8 @@ final class SyncStart {
     private final List<String> allowed;
 
     /** Fails if the folder cannot be synced. */
-    SyncStart(WatchParts parts, SyncRequest request, List<WatchRecord> others) throws AgentException, IOException, InterruptedException {
+    SyncStart(WatchParts parts, SyncRequest request, List<WatchRecord> others)
+            throws AgentException, IOException, InterruptedException {
         Reference tag = parts.publisher().tagOf(request.target());
         Path path = RealPaths.ofNearest(Path.of(request.path()));
         this.parts = parts;
@@ -164,7 +165,8 @@ final class SyncStart {
     SyncPreview preview(AgentListener listener) throws AgentException, IOException, InterruptedException {
         long present = role == SyncRole.WRITER && hasFiles() ? countFiles() : 0;
         if (version == null) return new SyncPreview(settings.target(), role, true, false, false, 0, present, 0);
-        if (!hasFiles()) return new SyncPreview(settings.target(), role, false, false, isPublic(), version.files(), 0, 0);
+        if (!hasFiles())
+            return new SyncPreview(settings.target(), role, false, false, isPublic(), version.files(), 0, 0);
         UpdatePreview update;
         try {
             update = parts.sync().estimates().preview(folder.requestFor(version, role, PATIENCE), listener);
@@ -182,7 +184,9 @@ final class SyncStart {
                 settings.target(),
                 role,
                 false,
-                ancestry().isEmpty(), isPublic(), changes.added().count() + changes.changed().count(),
+                ancestry().isEmpty(),
+                isPublic(),
+                changes.added().count() + changes.changed().count(),
                 role == SyncRole.READER
                         ? 0
                         : Math.max(0, extra) + update.keptEdits().changed().count() + conflicts,

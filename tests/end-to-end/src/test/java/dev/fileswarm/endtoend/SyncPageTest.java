@@ -41,6 +41,7 @@ class SyncPageTest {
             Files.writeString(saras.resolve(DRAFT), "first");
 
             share();
+            refuseNamesake();
             accept();
             settleConflict();
             updateOvertakenWatch();
@@ -71,6 +72,20 @@ class SyncPageTest {
         browser.click("dialog button", "Share");
         browser.await("dialog", "Syncing sara/paper");
         browser.confirm("Done");
+    }
+
+    private void refuseNamesake() throws IOException {
+        Path report = network.file("report/summary.txt", 100, 3).getParent();
+        sara.run("push", report.toString()).expect(0);
+        Path other = network.file("board/report/salaries.txt", 100, 4).getParent();
+        browser.click("button", "Share a folder");
+        pick(other);
+        browser.click("dialog button", "Choose this folder");
+        browser.click("dialog label", "sam");
+        browser.click("dialog button", "Share");
+        assertThat(browser.await("dialog", "name this one report-2").getText()).contains("every machine can read");
+        assertThat(other.toFile().list()).containsExactly("salaries.txt");
+        browser.confirm("Close");
     }
 
     private void accept() throws IOException {

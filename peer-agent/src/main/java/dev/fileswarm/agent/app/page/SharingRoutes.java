@@ -261,7 +261,8 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
         PushTarget target =
                 UserInput.parse(() -> PushTarget.parse(push.name()), ErrorCode.BAD_REFERENCE, "give another name");
         return PushRequest.of(path, target)
-                .flag(PushRequest.Flag.ATTENDED).message(push.message())
+                .flag(PushRequest.Flag.ATTENDED)
+                .message(push.message())
                 .options(options)
                 .readers(Objects.requireNonNullElse(push.readers(), List.of()))
                 .allowed(allowed(push.accepted()))

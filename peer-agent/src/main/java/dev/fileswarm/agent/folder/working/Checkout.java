@@ -1,13 +1,12 @@
 package dev.fileswarm.agent.folder.working;
 
-import dev.fileswarm.agent.content.tree.TreeIndex;
-import java.nio.file.Files;
 import dev.fileswarm.agent.content.store.Folders;
 import dev.fileswarm.agent.content.tree.Deferral;
 import dev.fileswarm.agent.content.tree.DesktopFiles;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreeChanges;
 import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.ExtraEntries;
 import dev.fileswarm.agent.content.tree.scan.ScanOptions;
@@ -21,6 +20,7 @@ import dev.fileswarm.agent.platform.usage.FileUsage;
 import dev.fileswarm.agent.service.error.AgentException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -107,7 +107,9 @@ public final class Checkout implements Closeable {
         }
         for (TreeEntry entry : now.entries()) {
             if (entry instanceof TreeEntry.File
-                    && Files.getLastModifiedTime(PathNames.current().locate(path(), entry.path())).toMillis() < copy.state().sequence()) return false;
+                    && Files.getLastModifiedTime(PathNames.current().locate(path(), entry.path()))
+                                    .toMillis()
+                            < copy.state().sequence()) return false;
         }
         return true;
     }

@@ -105,7 +105,7 @@ public final class PushReview {
     private Lineage compareWith(@Nullable ArtifactVersion current)
             throws AgentException, IOException, InterruptedException {
         comparedVersion = current == null ? 0 : current.number();
-return comparison.with(current, request, review);
+        return comparison.with(current, request, review);
     }
 
     public ScannedFolder folder() {

@@ -1,9 +1,5 @@
 package dev.fileswarm.agent.folder.working;
 
-import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
-import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.review.Finding.Kind;
-import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -12,8 +8,12 @@ import dev.fileswarm.agent.content.tree.PathList;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.service.review.Finding.Kind;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
@@ -56,16 +56,23 @@ public record TagComparison(
         Lineage own = history.lineage();
         boolean isPart = !history.parts().isEmpty() && history.lacksPaths();
         if (current == null) {
-            if (isPart) review.add(Kind.DELETION, folder.path() + " has only a part of " + folder.artifact() + ", so the new version would lack the rest", toUpdate(ofBase()));
+            if (isPart)
+                review.add(
+                        Kind.DELETION,
+                        folder.path() + " has only a part of " + folder.artifact()
+                                + ", so the new version would lack the rest",
+                        toUpdate(ofBase()));
             return own;
         }
         Lineage merged = own.union(Lineage.of(current));
         if (current.tree().equals(folder.tree())) return merged;
         if (current.number() == skipped) return own;
-        if (history.equalsTree(current.tree()) || own.contains(current.number())) return buildingOn(merged, current, review);
+        if (history.equalsTree(current.tree()) || own.contains(current.number()))
+            return buildingOn(merged, current, review);
 
         boolean isRequired = isPart || request.has(Flag.IF_CURRENT);
-        if (!isRequired && !folder.isBuiltOnBy(current) && !hasOtherWriter(current, own)) return buildingOn(own, current, review);
+        if (!isRequired && !folder.isBuiltOnBy(current) && !hasOtherWriter(current, own))
+            return buildingOn(own, current, review);
         Optional<PathList> dropped = droppedFrom(current);
         if (dropped.isPresent() && dropped.get().count() == 0) return buildingOn(merged, current, review);
         if (!isRequired && (wasRolledBackTo(current) || (!request.has(Flag.ATTENDED) && isFreshBuild())))
@@ -76,8 +83,11 @@ public record TagComparison(
                 + dropped.map(paths -> "pushing it drops what that version has at " + paths.names())
                         .orElse("pushing it drops that version's changes, which no online machine can list");
         Advice remedy = toUpdate(folder.target());
-        if (request.has(Flag.IF_CURRENT)) throw ErrorCode.NOT_CURRENT.exception("nothing was pushed, because " + problem, remedy);
-        boolean isCurrentPart = isPart && history.parts().stream().allMatch(part -> part.version().lineage().contains(current.number()));
+        if (request.has(Flag.IF_CURRENT))
+            throw ErrorCode.NOT_CURRENT.exception("nothing was pushed, because " + problem, remedy);
+        boolean isCurrentPart = isPart
+                && history.parts().stream()
+                        .allMatch(part -> part.version().lineage().contains(current.number()));
         review.add(isCurrentPart ? Kind.DELETION : Kind.STALE, problem, remedy);
         return own;
     }
@@ -103,8 +113,10 @@ public record TagComparison(
         List<Part> parts = folder.history().parts();
         String get = "get " + ShellWord.of(tag) + " -o ";
         return parts.isEmpty() || !parts.getLast().path().isEmpty()
-                ? Advice.of("to build on that version, make your changes in a download of it: ").command(get + "FOLDER")
-                : Advice.of("to build on that version, update the folder before you push: ").command(get + ShellWord.of(folder.path().toString()));
+                ? Advice.of("to build on that version, make your changes in a download of it: ")
+                        .command(get + "FOLDER")
+                : Advice.of("to build on that version, update the folder before you push: ")
+                        .command(get + ShellWord.of(folder.path().toString()));
     }
 
     /** Returns the concern if the folder, which is about to become a new artifact, belongs to another one. */
@@ -142,7 +154,8 @@ public record TagComparison(
     }
 
     /** Leaving a path out is not deleting it. A push that drops other writers' files that way builds on nothing, so their folders keep them. */
-    private Lineage buildingOn(Lineage base, ArtifactVersion current, Review review) throws AgentException, IOException {
+    private Lineage buildingOn(Lineage base, ArtifactVersion current, Review review)
+            throws AgentException, IOException {
         if (!folder.hasExclusions()) return base;
         PathList dropped = ScannedFolder.pathsOf(folder.changes()
                 .filter(pair -> pair.next() == null
@@ -162,8 +175,11 @@ public record TagComparison(
             writers.add(current.owner().toString()); // stands for the authors of pruned versions
         writers.remove(signer.value());
         if (writers.isEmpty()) return base;
-        review.add(Kind.DELETION, "the exclusions of this push drop files of " + current.reference() + " that "
-                        + String.join(" or ", writers) + " has pushed: " + dropped.names(), Advice.of("narrow the patterns"));
+        review.add(
+                Kind.DELETION,
+                "the exclusions of this push drop files of " + current.reference() + " that "
+                        + String.join(" or ", writers) + " has pushed: " + dropped.names(),
+                Advice.of("narrow the patterns"));
         return Lineage.NONE;
     }
 }

@@ -44,8 +44,8 @@ public record PushRequest(
 
         /** Fails unless the folder includes the tag's version. */
         IF_CURRENT,
-/** A person can be asked, so the folder is not taken for a build that is meant to replace whatever the tag has. */
-ATTENDED,
+        /** A person can be asked, so the folder is not taken for a build that is meant to replace whatever the tag has. */
+        ATTENDED,
         /** The user has not chosen the artifact's name. */
         DEFAULT_NAME,
         /** The files have their source's hashes, so they are no secrets of this machine. */

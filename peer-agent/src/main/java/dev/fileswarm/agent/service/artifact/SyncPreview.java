@@ -12,4 +12,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record SyncPreview(
-        Reference tag, SyncRole role, boolean isNew, boolean isMerge, boolean isPublic, long fetched, long published, long setAside) {}
+        Reference tag,
+        SyncRole role,
+        boolean isNew,
+        boolean isMerge,
+        boolean isPublic,
+        long fetched,
+        long published,
+        long setAside) {}

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.folder.working;
 
-import dev.fileswarm.agent.service.review.Refusal;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.NOBODY;
 import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +21,7 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
@@ -329,8 +329,8 @@ class TeamWorkTest {
             if (disk().equals(model.latest())) return;
             log("crashes in a push");
             download("", false);
-PushRequest push = overriding(request(ARTIFACT));
-agents.tracker.intercept(request -> {
+            PushRequest push = overriding(request(ARTIFACT));
+            agents.tracker.intercept(request -> {
                 if (request.getMethod().equals("POST") && request.getTarget().endsWith("/versions"))
                     agents.tracker.respond(request);
                 else if (!request.getTarget().endsWith("/versions/" + (latest.number() + 1))) return null;
@@ -376,7 +376,9 @@ agents.tracker.intercept(request -> {
         }
 
         private PushRequest request(String artifact) {
-            return PushRequest.of(folder, PushTarget.parse(artifact)).allowed(List.of("deletion")).build();
+            return PushRequest.of(folder, PushTarget.parse(artifact))
+                    .allowed(List.of("deletion"))
+                    .build();
         }
 
         private TreesService trees() throws Exception {

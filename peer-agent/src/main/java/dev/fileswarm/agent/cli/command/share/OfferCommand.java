@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -30,7 +28,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -147,7 +147,7 @@ public final class OfferCommand extends Command {
     }
 
     /** Fails unless every operand exists. */
-private OfferRequest request() throws IOException, AgentException, InterruptedException {
+    private OfferRequest request() throws IOException, AgentException, InterruptedException {
         if (chunks != null && chunkSize != null) {
             throw CommandFailure.usage("--chunks cannot be combined with --chunk-size", "leave one of them out");
         }
@@ -168,8 +168,10 @@ private OfferRequest request() throws IOException, AgentException, InterruptedEx
                 notFound.put(file.toString(), e);
             }
         }
-        List<String> allowed = allow.allowed(surroundings(), paths.stream().map(Path::of).toList());
-        if (!readers.isEmpty() || !new RecipientQuestion(invocation(), allowed).beforeOffer(paths, List.copyOf(notFound.keySet()))) {
+        List<String> allowed =
+                allow.allowed(surroundings(), paths.stream().map(Path::of).toList());
+        if (!readers.isEmpty()
+                || !new RecipientQuestion(invocation(), allowed).beforeOffer(paths, List.copyOf(notFound.keySet()))) {
             FailuresAmongMany missing = new FailuresAmongMany(invocation());
             notFound.values().forEach(missing::add);
             missing.endIfAny();

@@ -30,7 +30,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record OffersToReaders(Invocation invocation, List<String> readers, List<String> allowed) {
     /** Reviews all files first. One whose push fails then does not stop the others. */
-    OfferReport offer(List<String> paths, LimitOptions limits) throws IOException, AgentException, InterruptedException {
+    OfferReport offer(List<String> paths, LimitOptions limits)
+            throws IOException, AgentException, InterruptedException {
         FailuresAmongMany failures = new FailuresAmongMany(invocation);
         PrivateOffers offers = new PrivateOffers(invocation.agent().start(limits));
         List<String> answered = new Confirmation(invocation).reviewed("Offer anyway?", allowed, words -> {
@@ -57,7 +58,7 @@ record OffersToReaders(Invocation invocation, List<String> readers, List<String>
             }
         }
         failures.endIfAny();
-return new OfferReport(created, unchanged, 0);
+        return new OfferReport(created, unchanged, 0);
     }
 
     private static boolean concernsEveryFile(AgentException failure) {

@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.model.Strategy;
 import dev.fileswarm.agent.base.text.Advice;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.cli.access.JoinEnvironment;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.command.OptionGroup;
 import dev.fileswarm.agent.cli.command.Resumable;
 import dev.fileswarm.agent.cli.command.rollout.Goal;
@@ -144,7 +144,10 @@ public final class PushCommand extends Command implements Resumable {
     @Mixin
     AllowOption allow = new AllowOption();
 
-    @Option(names = "--if-current", description = "Push nothing if the tag's version has changes that PATH lacks, even if PATH is no working copy.")
+    @Option(
+            names = "--if-current",
+            description =
+                    "Push nothing if the tag's version has changes that PATH lacks, even if PATH is no working copy.")
     boolean ifCurrent;
 
     @Mixin
@@ -194,8 +197,9 @@ public final class PushCommand extends Command implements Resumable {
         String reused = reusedPath();
         Goal goal = invocation().isJob() ? rolloutOptions.goalOfJob() : rolloutOptions.goal();
         watch.check(invocation());
-        RecipientQuestion operands = new RecipientQuestion(invocation(), allow.allowed(surroundings(), List.of(source)));
-if (name != null && followsExclude(name)) operands.afterExclude(source, name, dryRun, limits);
+        RecipientQuestion operands =
+                new RecipientQuestion(invocation(), allow.allowed(surroundings(), List.of(source)));
+        if (name != null && followsExclude(name)) operands.afterExclude(source, name, dryRun, limits);
         if (!dryRun) {
             limits.requireSense();
             limits.requireNoAgent(agent());
@@ -210,7 +214,7 @@ if (name != null && followsExclude(name)) operands.afterExclude(source, name, dr
                 .flag(Flag.ALLOW_EMPTY, allowEmpty || allow.words().contains(Finding.Kind.EMPTY.word()))
                 .allowed(allow.allowed(surroundings(), List.of(source)))
                 .flag(Flag.IF_CURRENT, ifCurrent)
-.flag(Flag.ATTENDED, new Confirmation(invocation()).isInteractive())
+                .flag(Flag.ATTENDED, new Confirmation(invocation()).isInteractive())
                 .flag(Flag.DEFAULT_NAME, name == null)
                 .reuse(reused)
                 .readers(readers.readers())

@@ -1,25 +1,22 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.service.review.Finding;
-import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Confirmation;
-import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
-import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
+import dev.fileswarm.agent.service.review.Finding;
+import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -27,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Stops a command whose operand seems to mean something else, before every machine can read the files: a recipient, as in
- * {@code push review.pdf ben}, or a second path to exclude.  
+ * {@code push review.pdf ben}, or a second path to exclude.
  */
 @NullMarked
 record RecipientQuestion(Invocation invocation, List<String> allowed) {
@@ -53,7 +50,7 @@ record RecipientQuestion(Invocation invocation, List<String> allowed) {
         if (!isInSource || typed.equals(source) || (!isDryRun && artifactExists(name, limits))) return;
         String doubt = name + " is taken as the artifact's name, and is not left out; --exclude takes one pattern";
         if (isDryRun) invocation.output().warn(doubt);
-        else confirm(doubt, "Push anyway?", Advice.of("write --exclude " + ShellWord.of(name) ));
+        else confirm(doubt, "Push anyway?", Advice.of("write --exclude " + ShellWord.of(name)));
     }
 
     /**
@@ -61,7 +58,8 @@ record RecipientQuestion(Invocation invocation, List<String> allowed) {
      *
      * @return whether all missing operands are recipients, and the user wants to offer the files to every machine all the same
      */
-    boolean beforeOffer(List<String> files, List<String> missing) throws IOException, AgentException, InterruptedException {
+    boolean beforeOffer(List<String> files, List<String> missing)
+            throws IOException, AgentException, InterruptedException {
         if (files.isEmpty() || missing.isEmpty()) return false;
         for (String word : missing) {
             if (!namesReaders(word)) return false;
@@ -79,7 +77,8 @@ record RecipientQuestion(Invocation invocation, List<String> allowed) {
                 .command(command + " --readers " + readers);
     }
 
-    private void confirm(String doubt, String question, Advice remedy) throws IOException, AgentException, InterruptedException {
+    private void confirm(String doubt, String question, Advice remedy)
+            throws IOException, AgentException, InterruptedException {
         new Confirmation(invocation).reviewed(question, allowed, words -> {
             Review review = new Review(words);
             review.add(Finding.Kind.NAME, doubt, remedy);

@@ -165,8 +165,8 @@ public final class SyncCommand extends Command {
     }
 
     private SyncRequest confirmMerge(SyncRequest request, SyncPreview preview) {
-        String merge =
-                request.path() + " has files already; merging it with " + preview.tag() + (preview.isPublic() ? ", which every machine can read," : "") + " would " + describe(preview);
+        String merge = request.path() + " has files already; merging it with " + preview.tag()
+                + (preview.isPublic() ? ", which every machine can read," : "") + " would " + describe(preview);
         Confirmation confirmation = new Confirmation(invocation());
         if (keepsBoth) output().note(merge);
         else if (!confirmation.isInteractive() || !confirmation.ask(merge + ". Go on?"))

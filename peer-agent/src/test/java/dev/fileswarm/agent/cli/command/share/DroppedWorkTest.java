@@ -65,7 +65,8 @@ class DroppedWorkTest extends TwoWritersFixture {
     void a_trainer_alternates_between_two_folders() throws Exception {
         for (int step = 0; step < 4; step++) {
             String slot = "slot" + step % 2;
-            shell("mkdir -p %s; cp -R annas/. %1$s; echo %d > %1$s/weights; echo %1$s > %1$s/config".formatted(slot, step));
+            shell("mkdir -p %s; cp -R annas/. %1$s; echo %d > %1$s/weights; echo %1$s > %1$s/config"
+                    .formatted(slot, step));
             ok(push(anna, folder.resolve(slot)));
         }
     }

@@ -135,9 +135,9 @@ class PrivateOffersTest {
 
         assertThat(ran.status()).isNotZero();
         assertThat(ran.err()).contains("Share with every machine?", "review --readers " + recipient);
-var script = anna.run(command, "review", recipient);
-assertThat(script.status()).isOne();
-assertThat(script.err()).contains("review --readers " + recipient, "--allow name");
+        var script = anna.run(command, "review", recipient);
+        assertThat(script.status()).isOne();
+        assertThat(script.err()).contains("review --readers " + recipient, "--allow name");
         assertThat(anna.run("shares").out()).doesNotContain("review");
     }
 
@@ -164,7 +164,9 @@ assertThat(script.err()).contains("review --readers " + recipient, "--allow name
         assertThat(anna.run("offer", "notes/.memo", "--readers", "").status()).isEqualTo(2);
         assertThat(anna.run("shares").out()).doesNotContain("memo");
 
-        assertThat(anna.run("offer", "missing", "notes/.memo", "--readers", "ben").status()).isEqualTo(3);
+        assertThat(anna.run("offer", "missing", "notes/.memo", "--readers", "ben")
+                        .status())
+                .isEqualTo(3);
         assertThat(anna.run("shares").out()).doesNotContain("memo");
 
         var ran = anna.run("offer", "notes", "notes/.memo", "--readers", "ben,@lab,anna");

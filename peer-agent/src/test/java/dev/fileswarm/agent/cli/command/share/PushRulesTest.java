@@ -239,7 +239,7 @@ class PushRulesTest extends TwoWritersFixture {
         Files.writeString(bens.resolve(".fileswarmignore"), "*.log\ntrain/");
 
         assertThat(failed(push(ben, bens))).contains("anna has pushed: \"train/c\", \"train/d\"");
-ok(push(ben, bens, "--allow", "deletion"));
+        ok(push(ben, bens, "--allow", "deletion"));
         assertThat(failed(get(anna, annas))).contains("train/c");
     }
 
@@ -312,7 +312,7 @@ ok(push(ben, bens, "--allow", "deletion"));
         assertThat(failed(annaTyping("n").run(line))).contains("Push anyway?", "--exclude train");
         assertThat(ok(run(anna, new String[] {"--dry-run"}, line))).contains("train is taken as the artifact's name");
         assertThat(failed(anna.run(line))).contains("train is taken as the artifact's name");
-ok(run(anna, new String[] {"--allow", "name"}, line));
+        ok(run(anna, new String[] {"--allow", "name"}, line));
         assertThat(ok(anna.run(line))).doesNotContain("is taken as");
         assertThat(ok(anna.run("push", annas.toString(), "plan", "--exclude", "test")))
                 .doesNotContain("is taken as");

@@ -77,8 +77,10 @@ class WorkingCopiesTest extends TwoWritersFixture {
         benPushesPlan();
         Files.writeString(annas.resolve("notes"), "by anna");
 
-        assertThat(failed(push(anna, annas))).contains("ben has pushed", "\"plan\"").doesNotContain("\"notes\"");
-ok(push(anna, annas, "--allow", "stale"));
+        assertThat(failed(push(anna, annas)))
+                .contains("ben has pushed", "\"plan\"")
+                .doesNotContain("\"notes\"");
+        ok(push(anna, annas, "--allow", "stale"));
         assertThat(ok(get(ben, bens)))
                 .contains("lacks the changes that you have pushed as v2", "kept your changes to \"plan\"");
         assertThat(bens.resolve("plan")).hasContent("by ben");
@@ -92,7 +94,10 @@ ok(push(anna, annas, "--allow", "stale"));
     @Test
     void history_keeps_a_dropped_change_that_is_edited_again() throws IOException {
         benPushesPlan();
-        Files.writeString(annas.resolve("notes"), "by anna"); ok(push(anna, annas, "--allow", "stale")); ok(get(ben, bens)); Files.writeString(bens.resolve("plan"), "by ben, later");
+        Files.writeString(annas.resolve("notes"), "by anna");
+        ok(push(anna, annas, "--allow", "stale"));
+        ok(get(ben, bens));
+        Files.writeString(bens.resolve("plan"), "by ben, later");
         ok(push(ben, bens));
 
         ok(ben.run(
@@ -105,7 +110,8 @@ ok(push(anna, annas, "--allow", "stale"));
     void without_an_ancestor_an_update_replaces_nothing_that_was_pushed_from_here() throws IOException {
         benPushesPlan();
         Files.writeString(annas.resolve("notes"), "by anna");
-        ok(push(anna, annas, "--allow", "stale")); homes.stop(ben);
+        ok(push(anna, annas, "--allow", "stale"));
+        homes.stop(ben);
         Folders.deleteRecursively(StoreFile.HISTORY.in(HomeFile.STORE.in(ben.home())));
         homes.start(ben, "ben");
 
@@ -221,7 +227,7 @@ ok(push(anna, annas, "--allow", "stale"));
         ok(get(anna, annas));
 
         assertThat(failed(push(anna, annas, "--exclude", "*.log"))).contains("ben has pushed: \"run.log\"");
-ok(push(anna, annas, "--exclude", "*.log", "--allow", "deletion"));
+        ok(push(anna, annas, "--exclude", "*.log", "--allow", "deletion"));
         assertThat(failed(get(ben, bens))).contains("run.log");
     }
 
@@ -311,7 +317,9 @@ ok(push(anna, annas, "--exclude", "*.log", "--allow", "deletion"));
 
     @Test
     void a_pushed_deletion_that_another_writer_undoes_is_named() throws IOException {
-        Files.delete(bens.resolve("plan")); ok(push(ben, bens)); ok(push(anna, annas, "--allow", "stale"));
+        Files.delete(bens.resolve("plan"));
+        ok(push(ben, bens));
+        ok(push(anna, annas, "--allow", "stale"));
 
         assertThat(ok(get(ben, bens)))
                 .contains("lacks the changes that you have pushed as v2", "kept your deletion of \"plan\"");
