@@ -95,6 +95,7 @@ public final class TreePublisher {
     /** Finds the private artifacts that a path has files of. */
     public PrivateFolders privateFolders() {
         return new PrivateFolders(
+                shrinkGuard.self(),
                 trees.workingCopies(),
                 trees::privateCopies,
                 artifact -> artifacts.grants().isKnown(artifact.latest()),

@@ -57,7 +57,7 @@ public final class Allowances {
         return records.find(name).map(Stored::paths).orElse(Map.of());
     }
 
-    private void write(String name, Review review) {
+    private synchronized void write(String name, Review review) {
         try {
             if (!review.answers().equals(read(name))) records.write(name, new Stored(review.answers()));
         } catch (IOException e) {

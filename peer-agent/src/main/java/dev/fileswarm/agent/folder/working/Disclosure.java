@@ -44,14 +44,7 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                             + ", and every machine could read them in " + folder.artifact(),
                     toKeepPrivate(artifacts));
         else if (!hasSubscriptions && (!isPrivate || isSync))
-            PrivateContents.find(privateFolders, folder, isPrivate)
-                    .ifPresent(text -> review.add(
-                            Kind.PRIVATE,
-                            text,
-                            Advice.of(
-                                    isPrivate
-                                            ? "move them out of the folder"
-                                            : "leave them out, or name readers with --readers")));
+            PrivateContents.find(review, privateFolders, folder, isPrivate);
     }
 
     private Advice toKeepPrivate(List<ArtifactId> artifacts) throws IOException {
@@ -76,6 +69,17 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
 
     /** Finds the files that get past a rule of the folder's last push. The last push to the same artifact counts first. */
     void findLeftOutFiles(Review review) throws IOException {
+        PathNames names = PathNames.current();
+        KeptBack.find(
+                review,
+                privateFolders.copies().current().stream()
+                        .filter(copy -> !copy.path().equals(folder.path())),
+                folder.path(),
+                () -> folder.changes()
+                        .filter(pair -> ScannedFolder.isNew(pair) && !pair.isOnlyFolder())
+                        .map(pair -> names.locate(folder.path(), pair.any().path())),
+                file -> names.treePath(folder.path(), file));
+
         WorkingCopy.State last = privateFolders.copies().at(folder.path()).stream()
                 .sorted(Comparator.comparing(copy -> !copy.belongsTo(folder.artifact())))
                 .map(WorkingCopy::state)
@@ -83,7 +87,9 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                 .findFirst()
                 .orElse(null);
         if (last == null || folder.index().isSingleFile()) return;
-        List<String> exclude = Objects.requireNonNull(last.history().lastPush()).exclude();
+        List<String> exclude = Objects.requireNonNull(last.history().lastPush()).exclude().stream()
+                .filter(pattern -> !request.dropsPattern(pattern))
+                .toList();
         if (exclude.isEmpty() && last.leftOut().ignoreFiles().isEmpty()) return;
         FormerRules rules = new FormerRules(folder.path(), exclude, last.leftOut());
         Predicate<TreeEntry> wasPublished = folder.renamedFiles();
@@ -102,9 +108,9 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         byRule.forEach((rule, exposed) -> review.add(
                 Kind.EXCLUDED,
                 exposed.files,
-                names -> "the last push of " + folder.path() + " left out "
+                list -> "the last push of " + folder.path() + " left out "
                         + exposed.topmost.build().names(PathList.MAX_NOTED) + " because of " + rule
-                        + ", and this one publishes " + names,
+                        + ", and this one publishes " + list,
                 Advice.of("a line in " + ScanOptions.IGNORE_FILE + " leaves a path out")));
     }
 

@@ -12,6 +12,7 @@ import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,8 @@ public record OfferReview(PrivateFolders privateFolders) {
         Map<ArtifactId, PathSample> byArtifact = new TreeMap<>();
         for (Map.Entry<Path, List<Path>> operand : filesByOperand.entrySet()) {
             Path named = operand.getKey();
-            if (!Files.exists(named)) continue;
+            // The offer itself refuses anything else.
+            if (!Files.isDirectory(named) && !Files.isRegularFile(named, LinkOption.NOFOLLOW_LINKS)) continue;
             secrets.examine(named, operand.getValue());
             if (!request.watch()) operand.getValue().forEach(incomplete::examine); // a watch waits for them
             for (ArtifactId artifact : privateFolders.at(RealPaths.of(named)))
@@ -43,21 +45,29 @@ public record OfferReview(PrivateFolders privateFolders) {
         }
 
         Allowances allowances = privateFolders.copies().allowances();
-        synchronized (allowances) {
-            Review review = allowances.reviewOffer(request.allowed());
-            byArtifact.forEach((artifact, paths) -> review.add(
-                    Kind.PRIVATE,
-                    paths,
-                    names -> "offering " + names + " lets every machine read files of the private " + artifact,
-                    Advice.of("to let one more machine read the artifact: ").command("readers ARTIFACT add NAME")));
-            review.addSecrets(
-                    "machine",
-                    secrets.credentials(),
-                    secrets.restricted(),
-                    "leave them out, or offer them with --readers");
-            review.addIncomplete(incomplete.found());
-            review.enforce("offered");
-            allowances.rememberOffer(review);
-        }
+        Review review = allowances.reviewOffer(request.allowed());
+        byArtifact.forEach((artifact, paths) -> review.add(
+                Kind.PRIVATE,
+                paths,
+                names -> "offering " + names + " lets every machine read files of the private " + artifact,
+                Advice.of("to let one more machine read the artifact: ").command("readers ARTIFACT add NAME")));
+        List<Path> elsewhere = filesByOperand.entrySet().stream()
+                .filter(operand -> byArtifact.values().stream()
+                        .noneMatch(
+                                paths -> paths.paths().contains(operand.getKey().toString())))
+                .flatMap(operand -> operand.getValue().stream())
+                .toList();
+        PrivateContents.find(review, privateFolders, elsewhere);
+        filesByOperand.forEach((named, files) -> KeptBack.find(
+                review,
+                privateFolders.copies().current().stream(),
+                RealPaths.ofOrSame(named),
+                files::stream,
+                Path::toString));
+        review.addSecrets(
+                "machine", secrets.credentials(), secrets.restricted(), "leave them out, or offer them with --readers");
+        review.addIncomplete(incomplete.found());
+        review.enforce("offered");
+        allowances.rememberOffer(review);
     }
 }

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.content.tree.TreeMetadata;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param hasReaders whether an artifact is private now, although its folder may have a version from before
  */
 public record PrivateFolders(
+        PeerName self,
         WorkingCopies copies,
         Supplier<List<Holder>> served,
         Predicate<ArtifactId> hasReaders,

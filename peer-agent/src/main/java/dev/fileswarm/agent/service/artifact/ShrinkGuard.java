@@ -40,6 +40,11 @@ public final class ShrinkGuard {
         this.self = self;
     }
 
+    /** The owner of a target that names none. */
+    public PeerName self() {
+        return self;
+    }
+
     /** The version that the target's tag points to, or null if the tag does not exist. */
     public @Nullable SignedVersion current(PushTarget target) throws TrackerException {
 
@@ -68,8 +73,8 @@ public final class ShrinkGuard {
         String emptiness = request.path() + emptiness(scan);
         Advice check = Advice.of("check the path, the exclusions and that the disk is mounted");
         if (current == null || current.files() == 0) {
-            // A watch waits for files, and one empty file can be meant.
-            if (isEmpty && request.watchKeep() == null && !scan.isSingleFile() && current == null)
+            // A watch waits for files.
+            if (current == null && scan.fileCount() + scan.linkCount() == 0 && request.watchKeep() == null)
                 review.add(Kind.EMPTY, emptiness, check);
             return;
         }

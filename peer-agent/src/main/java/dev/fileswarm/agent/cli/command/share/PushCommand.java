@@ -65,6 +65,7 @@ import picocli.CommandLine.Parameters;
             "Keeps paths, dotfiles, empty folders, executable bits and links. Skips .git,",
             ".hg, .svn and the patterns in .fileswarmignore. If the folder is unchanged,",
             "only the tag moves. Without readers, every machine can read the artifact.",
+            "A folder keeps its --exclude patterns until --allow PATTERN drops one.",
             "",
             "With --wait, the status is 0 once the version is live on at least one subscriber",
             "and on all that were online at the start. A failure or the timeout is status 1.",
@@ -206,13 +207,17 @@ public final class PushCommand extends Command implements Resumable {
             if (name == null && !setsReaders)
                 name = PushQuestion.proposeName(invocation(), source, limits).orElse(null);
         }
-        PushRequest request = PushRequest.of(source, target(source, name).withStrategy(strategy))
+        List<String> allowed = allow.allowed(surroundings(), List.of(source));
+        PushTarget target = target(source, name).withStrategy(strategy);
+        if (!input.isPiped())
+            exclude = new RememberedPatterns(invocation()).addTo(exclude, source, target, allow.words());
+        PushRequest request = PushRequest.of(source, target)
                 .message(message)
                 .options(new PushOptions(exclude, links, snapshot || input.isPiped()))
                 .flag(Flag.MOVE, input.isPiped())
                 .flag(Flag.REHASH, rehash)
                 .flag(Flag.ALLOW_EMPTY, allowEmpty || allow.words().contains(Finding.Kind.EMPTY.word()))
-                .allowed(allow.allowed(surroundings(), List.of(source)))
+                .allowed(allowed)
                 .flag(Flag.IF_CURRENT, ifCurrent)
                 .flag(Flag.ATTENDED, new Confirmation(invocation()).isInteractive())
                 .flag(Flag.DEFAULT_NAME, name == null)

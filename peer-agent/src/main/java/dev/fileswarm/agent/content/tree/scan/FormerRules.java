@@ -3,12 +3,14 @@ package dev.fileswarm.agent.content.tree.scan;
 import dev.fileswarm.agent.content.tree.ConflictNames;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.files.FileInspector;
 import dev.fileswarm.agent.platform.names.PathNames;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the rules of a folder's last push to the entries that are new in its next one. Not thread-safe. */
@@ -20,6 +22,9 @@ public final class FormerRules {
      * @param ignoreFile the path of the file with the rule; null for a pattern of the command
      */
     public record Match(String path, @Nullable String ignoreFile) {}
+
+    private static final Pattern TEMPORARY =
+            Pattern.compile("(?i)(?<![a-z])(te?mp|part(ial)?|incomplete|staging|new|next|wip|drafts?)(?![a-z])");
 
     private final Path root;
     private final LeftOut former;
@@ -53,19 +58,25 @@ public final class FormerRules {
                 .map(origin -> TreePaths.child(TreePaths.parent(path), origin.original()));
     }
 
-    /** A left-out path that has got another name, as {@code x.tmp} does, is meant to be published. */
+    /** A temporary path that has got its final name, as {@code x.tmp} does, is meant to be published. */
     private Optional<String> formerPathOf(String path) {
         if (former.paths().isEmpty() && former.folders().isEmpty()) return Optional.empty();
         String name = TreePaths.name(path);
         Optional<String> identity = LeftOut.identityOf(PathNames.current().locate(root, path));
+        // Without one, a new path may have got the inode of a deleted one.
+        boolean hasBirthTime = identity.filter(text -> !text.endsWith(":" + FileInspector.UNKNOWN_BIRTH_TIME))
+                .isPresent();
         return identity.map(former.paths()::get)
-                .filter(before -> TreePaths.name(before).equals(name))
+                .filter(before -> TreePaths.name(before).equals(name)
+                        || (hasBirthTime
+                                && !TEMPORARY.matcher(TreePaths.name(before)).find()))
                 .or(() -> identity.map(former.folders()::get))
                 .or(() -> Optional.ofNullable(moved.get(TreePaths.parent(path)))
                         .map(folder -> TreePaths.child(folder, name)));
     }
 
-    private Optional<Match> match(String path, boolean isFolder) {
+    /** Judges a path as it is. */
+    public Optional<Match> match(String path, boolean isFolder) {
         List<String> names = List.of(path.split("/", -1));
         Exclusions rules = patterns;
         String reached = "";

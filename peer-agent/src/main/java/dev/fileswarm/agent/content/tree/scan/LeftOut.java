@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * What the rules of a push have left out, so that a later push notices when it would publish that.
  *
  * @param ignoreFiles their texts, by the paths of their folders
- * @param paths the topmost left-out paths, by identity; not those whose names are left out everywhere
+ * @param paths the topmost left-out paths, by identity; not the files whose suffixes are left out everywhere
  * @param folders the folders whose places the rules depend on, by identity; they cover files that were saved there after the push
  */
 public record LeftOut(Map<String, String> ignoreFiles, Map<String, String> paths, Map<String, String> folders) {

@@ -1,9 +1,12 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import dev.fileswarm.agent.content.store.Umask;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.files.FileIdentity;
 import dev.fileswarm.agent.platform.files.FileStatus;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.protocol.SavedText;
 import dev.fileswarm.protocol.TrackerFile;
 import java.io.IOException;
@@ -57,8 +60,12 @@ public final class LikelySecrets {
 
     private static final int READ_BY_GROUP_OR_OTHERS = 0b000_100_100;
 
-    /** The safetensors library creates its files with mode 600, so that mode is not the user's choice. */
-    private static final String OWNER_ONLY_SUFFIX = ".safetensors";
+    /** Trainers write these through temporary files, whose mode 600 is not the user's choice. */
+    private static final List<String> CHECKPOINT_SUFFIXES = List.of(".safetensors", ".ckpt", ".pt", ".pth", ".gguf");
+
+    /** Source packages carry keys that protect nothing. A token or a {@code .env} there may still be real. */
+    private static final Pattern TEST_DATA = Pattern.compile(
+            "(?i)(^|/)(tests?|__tests__|test[-_]?(data|suite|certs|keys)|fixtures?|examples?|dummy\\w*)/|_test\\.\\w+$");
 
     private enum Verdict {
         CREDENTIAL,
@@ -70,7 +77,15 @@ public final class LikelySecrets {
 
     private PathSample credentials = PathSample.NONE;
     private PathSample restricted = PathSample.NONE;
+    /** The same, if the root's own mode is no choice, like that of a home directory. It counts once an entry is seen that others may read. */
+    private PathSample restrictedInOpenRoot = PathSample.NONE;
+
+    private boolean hasOpenEntry;
     private int probedFiles;
+
+    /** The read bits that a new file gets. The lack of any other says nothing about a file. */
+    private final int usualBits =
+            READ_BY_GROUP_OR_OTHERS & ~Umask.ofProcess().orElse(Umask.NONE).bits();
 
     public LikelySecrets() {
         this(Set.of());
@@ -88,41 +103,57 @@ public final class LikelySecrets {
 
     /** The other files and folders that fewer users may read than their parent folder. */
     public PathSample restricted() {
-        return restricted;
+        return hasOpenEntry ? restrictedInOpenRoot : restricted;
     }
 
     /** Examines the files of an offer, and the folders between them and the path that the user has named. */
     public void examine(Path named, List<Path> files) {
         Path root = RealPaths.ofOrSame(named);
+        if (!Files.isDirectory(named)) expectOpenFile();
         Set<Path> seen = new HashSet<>();
         for (Path file : files) {
             Path path = file;
             do {
-                examine(path);
+                examine(path, path.equals(named) || root.equals(path.getParent()));
                 path = path.resolveSibling("");
             } while (path.startsWith(root) && !path.equals(root) && seen.add(path));
         }
     }
 
-    private void examine(Path path) {
+    /** Says that a file is shared by itself, so that its own mode counts whatever its folder's is. */
+    void expectOpenFile() {
+        hasOpenEntry = true;
+    }
+
+    private void examine(Path path, boolean isAtTop) {
         try {
             Path real = path.toRealPath();
-            examine(path.toString(), real, FileStatus.of(real), FileStatus.of(real.resolveSibling(".")));
+            examine(path.toString(), real, FileStatus.of(real), FileStatus.of(real.resolveSibling(".")), isAtTop);
         } catch (IOException e) {
             // The offer reports a file that is gone or unreadable.
         }
     }
 
     /** Returns whether the entry is a file whose text has been searched, and has no key. */
-    boolean examine(String path, Path location, FileStatus status, FileStatus parent) throws ScanException {
-        boolean isTighter = (parent.mode() & ~status.mode() & READ_BY_GROUP_OR_OTHERS) != 0;
-        if (status.kind() == FileStatus.Kind.FOLDER && isTighter && !path.equals("lost+found"))
-            flag(path + "/", /* isCredential= */ false);
+    boolean examine(String path, Path location, FileStatus status, FileStatus parent, boolean isAtTop)
+            throws ScanException {
+        if (status.kind() == FileStatus.Kind.FOLDER && !path.equals("lost+found"))
+            examineMode(path + "/", status, parent, isAtTop);
         if (status.kind() != FileStatus.Kind.FILE || status.identity().sizeBytes() == 0) return false;
+
         Verdict verdict = judge(path, location, status.identity());
-        if (verdict == Verdict.CREDENTIAL) flag(path, /* isCredential= */ true);
-        else if (isTighter && !path.endsWith(OWNER_ONLY_SUFFIX)) flag(path, /* isCredential= */ false);
+        if (verdict == Verdict.CREDENTIAL) credentials = credentials.with(path);
+        else if (!endsWithAny(path, CHECKPOINT_SUFFIXES)) examineMode(path, status, parent, isAtTop);
         return verdict == Verdict.KEYLESS;
+    }
+
+    private void examineMode(String path, FileStatus status, FileStatus parent, boolean isAtTop) {
+        int withheld = usualBits & ~status.mode();
+        boolean isTighter = (parent.mode() & withheld) != 0;
+        boolean isOwnerOnly = withheld == usualBits && usualBits != 0 && Ability.FILE_MODES.isAvailable();
+        hasOpenEntry |= withheld == 0;
+        if (isTighter) restricted = restricted.with(path);
+        if (isTighter || (isAtTop && isOwnerOnly)) restrictedInOpenRoot = restrictedInOpenRoot.with(path);
     }
 
     /** Makes sure that the limit does not spare the next small file. */
@@ -130,21 +161,25 @@ public final class LikelySecrets {
         probedFiles = Math.min(probedFiles, MAX_PROBED_FILES - 1);
     }
 
-    private void flag(String path, boolean isCredential) {
-        if (isCredential) credentials = credentials.with(path);
-        else restricted = restricted.with(path);
-    }
-
     private Verdict judge(String path, Path location, FileIdentity identity) throws ScanException {
         String name = TreePaths.name(path);
-        if (NAMES.contains(name) || endsWithAny(name, KEY_STORE_SUFFIXES) || endsWithAny(path, PATHS))
-            return Verdict.CREDENTIAL;
+        if ((name.startsWith("id_") && NAMES.contains(name)) || endsWithAny(name, KEY_STORE_SUFFIXES))
+            return isTestData(path) ? Verdict.NOT_SEARCHED : Verdict.CREDENTIAL;
+        if (NAMES.contains(name) || endsWithAny(path, PATHS)) return Verdict.CREDENTIAL;
         if (name.startsWith(".env."))
             return endsWithAny(name, TEMPLATE_SUFFIXES) ? Verdict.NOT_SEARCHED : Verdict.CREDENTIAL;
         boolean isProbed = endsWithAny(name, PROBED_SUFFIXES)
                 || (identity.sizeBytes() <= PROBE_BYTES && probedFiles++ < MAX_PROBED_FILES);
         if (!isProbed) return Verdict.NOT_SEARCHED;
-        return !keyless.contains(identity) && holdsKey(location) ? Verdict.CREDENTIAL : Verdict.KEYLESS;
+        if (keyless.contains(identity) || !holdsKey(location, /* onlyTokens= */ false)) return Verdict.KEYLESS;
+        return isTestData(path) && !holdsKey(location, /* onlyTokens= */ true)
+                ? Verdict.NOT_SEARCHED
+                : Verdict.CREDENTIAL;
+    }
+
+    /** The folders above an offered file say nothing about it. */
+    private static boolean isTestData(String path) {
+        return !PathNames.current().isAbsolute(path) && TEST_DATA.matcher(path).find();
     }
 
     private static boolean endsWithAny(String text, List<String> suffixes) {
@@ -154,20 +189,20 @@ public final class LikelySecrets {
         return false;
     }
 
-    private static boolean holdsKey(Path file) throws ScanException {
+    private static boolean holdsKey(Path file, boolean onlyTokens) throws ScanException {
         try (InputStream in = Files.newInputStream(file)) {
             // Secrets are ASCII, so the bytes are searched as they are, whatever surrounds them.
             byte[] bytes = in.readNBytes(PROBE_BYTES);
             SavedText saved = new SavedText(bytes, StandardCharsets.ISO_8859_1);
-            return holdsKey(new String(bytes, StandardCharsets.ISO_8859_1))
-                    || (saved.hasMark() && holdsKey(saved.lenient()));
+            return holdsKey(new String(bytes, StandardCharsets.ISO_8859_1), onlyTokens)
+                    || (saved.hasMark() && holdsKey(saved.lenient(), onlyTokens));
         } catch (IOException e) {
             throw ScanException.readFailed(file, e);
         }
     }
 
-    private static boolean holdsKey(String text) {
-        return (mentionsKey(text) && PRIVATE_KEY.matcher(text).find())
+    private static boolean holdsKey(String text, boolean onlyTokens) {
+        return (!onlyTokens && mentionsKey(text) && PRIVATE_KEY.matcher(text).find())
                 || AccessTokens.occurIn(text)
                 || text.startsWith(TrackerFile.BACKUP_MAGIC);
     }

@@ -94,6 +94,7 @@ final class Listing implements FolderWalk.Visitor {
                 listing.carried.finish();
             } else {
                 listing.parents.add(FileStatus.of(source.root().resolveSibling(".")));
+                secrets.expectOpenFile();
                 listing.entry(source.name(), source.root(), source.status());
             }
             draft.finish(PLACEHOLDER);
@@ -197,7 +198,8 @@ final class Listing implements FolderWalk.Visitor {
         int depth = 1;
         for (int at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1)) depth++;
         parents.subList(depth, parents.size()).clear();
-        if (secrets.examine(path, location, status, parents.getLast())) keyless.set(lastFileNumber);
+        if (secrets.examine(path, location, status, parents.getLast(), /* isAtTop= */ depth == 1))
+            keyless.set(lastFileNumber);
         if (status.kind() == FileStatus.Kind.FOLDER) parents.add(status);
         else shards.examine(path, location);
         lateChanges.noteListed(path);
@@ -224,7 +226,9 @@ final class Listing implements FolderWalk.Visitor {
 
     @Override
     public void excluded(String path, Path location, boolean isFolder, Exclusions rules) {
-        if (!rules.leaveOutAnywhere(TreePaths.name(path), isFolder)) byRules.excluded(path, location);
+        // The many files of a pattern such as *.o are not followed.
+        if (isFolder || !rules.leaveOutAnywhere("x" + TreePaths.name(path), /* isFolder= */ false))
+            byRules.excluded(path, location);
     }
 
     LeftOut leftOutByRules() {

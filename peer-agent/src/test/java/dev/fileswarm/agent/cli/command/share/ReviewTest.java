@@ -1,0 +1,156 @@
+package dev.fileswarm.agent.cli.command.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every way of sharing stops at a finding, changes nothing then, and remembers what was allowed. */
+@Tag("slow")
+class ReviewTest extends TwoWritersFixture {
+    private static final String KEY = "-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl\n";
+
+    private String files() {
+        return anna.run("ls", artifact, "-r").out();
+    }
+
+    @Test
+    void a_folder_keeps_its_patterns_until_one_is_dropped() throws Exception {
+        shell("cd annas; mkdir patients; echo names > patients/list");
+        ok(push(anna, annas, "--exclude", "patients/"));
+
+        assertThat(ok(push(anna, annas, "--exclude", "*.log"))).contains("as in the last push: --exclude patients/");
+        assertThat(files()).contains("plan").doesNotContain("patients");
+
+        ok(push(anna, annas, "--allow", "patients/"));
+        assertThat(files()).contains("patients");
+        assertThat(ok(push(anna, annas))).contains("*.log").doesNotContain("patients");
+    }
+
+    @Test
+    void a_left_out_folder_is_known_under_another_name_and_by_another_way() throws Exception {
+        shell("cd annas; mkdir patients step.tmp; echo names > patients/list; echo done > step.tmp/state");
+        ok(push(anna, annas, "--exclude", "patients/", "--exclude", "*.tmp"));
+
+        assertThat(failed(anna.run("push", annas.toString(), "other" + count))).contains("patients/list");
+        assertThat(failed(anna.run("push", folder.toString(), "above" + count))).contains("annas/patients/list");
+        assertThat(failed(anna.run("offer", annas.toString()))).contains("patients/list");
+        assertThat(failed(anna.run("sync", annas.toString(), "synced" + count))).contains("patients/list");
+
+        shell("cd annas; mv patients cohort; mv step.tmp step");
+        long before = latest();
+        assertThat(failed(push(anna, annas))).contains("--allow cohort/list").doesNotContain("step/state");
+        assertThat(latest()).isEqualTo(before);
+    }
+
+    @Test
+    void enter_declines_and_a_yes_settles_the_path_but_no_other() throws Exception {
+        Files.writeString(annas.resolve(".env"), "PASSWORD=1");
+        assertThat(failed(push(annaTyping(""), annas))).contains("likely secrets: .env", "Push anyway?");
+        assertThat(failed(push(anna, annas, "--json"))).contains("unsafe-push", "--allow .env");
+        assertThat(latest()).isEqualTo(1);
+
+        ok(push(annaTyping("y"), annas));
+        Files.writeString(annas.resolve(".env"), "PASSWORD=2");
+        ok(push(anna, annas));
+        ok(get(ben, bens));
+        benPushesPlan();
+
+        Files.writeString(bens.resolve("deploy"), KEY);
+        assertThat(failed(push(ben, bens))).contains("likely secrets: deploy").doesNotContain(".env");
+    }
+
+    @Test
+    void test_keys_templates_and_a_trainers_modes_are_no_findings() throws Exception {
+        Files.writeString(annas.resolve("test/server.key"), KEY);
+        shell("cd annas; echo A= > .env.example; echo weights > last.pt; chmod 600 last.pt");
+        ok(push(anna, annas));
+
+        shell("cp -r annas closed; chmod -R go-rwx closed");
+        ok(anna.run("push", folder.resolve("closed").toString(), "closed" + count));
+    }
+
+    @Test
+    void a_file_of_mode_600_in_a_closed_folder_goes_only_to_chosen_readers() throws Exception {
+        shell("mkdir -m 700 home; echo diary$$ > home/diary; echo open$$ > home/open; chmod 600 home/diary");
+        String diary = folder.resolve("home/diary").toString();
+
+        assertThat(failed(anna.run("offer", folder.resolve("home/open").toString(), diary)))
+                .contains("--allow " + diary);
+        assertThat(anna.run("shares").out()).doesNotContain("home/open");
+        assertThat(failed(anna.run("push", diary))).contains("--readers");
+        assertThat(failed(anna.run("push", folder.resolve("home").toString()))).contains("--allow diary");
+        ok(anna.run("offer", diary, "--readers", "ben"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sync", "seed", "link --share --start-gateway", "push --watch", "push --readers ben"})
+    void a_key_stops_every_command_before_it_takes_a_name(String command) throws Exception {
+        Path fresh = Files.createDirectory(folder.resolve("fresh" + count));
+        Files.writeString(fresh.resolve("deploy"), KEY);
+
+        assertThat(failed(run(anna, new String[] {fresh.toString()}, command.split(" "))))
+                .contains("likely secrets", "--allow ");
+
+        assertThat(anna.run("readers", "anna/fresh" + count).status()).isNotZero();
+        assertThat(anna.run("shares").out()).doesNotContain("fresh" + count);
+    }
+
+    @Test
+    void a_merge_is_reviewed_before_it_fetches() throws Exception {
+        Path own = Files.createDirectory(folder.resolve("own"));
+        Files.writeString(own.resolve(".env"), "PASSWORD=1");
+        ok(push(anna, annas, "--readers", "ben"));
+
+        assertThat(failed(ben.run("sync", own.toString(), artifact, "--keep-both")))
+                .contains("--allow .env");
+        assertThat(own.toFile().list()).containsExactly(".env");
+
+        ok(typing(ben, "y").run("sync", own.toString(), artifact, "--keep-both"));
+        assertThat(files()).contains(".env", "plan");
+        ok(ben.run("withdraw", own.toString()));
+    }
+
+    @Test
+    void one_copied_file_of_a_private_artifact_is_known_and_its_licence_is_not() throws Exception {
+        shell(
+                "mkdir hr; cd hr; echo the salaries of the year $$ > pay; echo all rights are reserved > LICENSE; seq 9999 > rest");
+        String secret = "ben/hr" + count;
+        ok(ben.run("push", folder.resolve("hr").toString(), secret, "--readers", "anna"));
+        ok(anna.run("get", secret, "-o", folder.resolve("got").toString()));
+
+        shell("cp got/LICENSE annas");
+        ok(push(anna, annas));
+        shell("cp got/pay annas/copy; cp got/pay loose; seq 5555 > annas/more");
+        assertThat(failed(push(anna, annas, "--json"))).contains("private-files", secret, "--allow copy");
+        for (String path : new String[] {"loose", "got/pay", "got"})
+            assertThat(failed(anna.run("offer", folder.resolve(path).toString())))
+                    .contains("private " + secret);
+
+        ok(anna.run("offer", folder.resolve("loose").toString(), "--allow", "private"));
+    }
+
+    @Test
+    void a_model_goes_live_only_when_it_is_whole() throws Exception {
+        Files.writeString(annas.resolve("model-00001-of-00003.safetensors"), "x");
+        Path cut = Files.writeString(annas.resolve("model-00002-of-00003.safetensors"), "@\0\0\0\0\0\0\0{");
+
+        assertThat(failed(push(anna, annas))).contains("look incomplete: model-00002", "missing: model-00003");
+        assertThat(failed(anna.run("offer", cut.toString()))).contains("look incomplete");
+        assertThat(failed(anna.run("offer", cut.toString(), "--readers", "ben")))
+                .contains("look incomplete");
+        assertThat(latest()).isEqualTo(1);
+
+        // An allowance ends when the model is whole.
+        ok(push(anna, annas, "--allow", "incomplete"));
+        ok(push(anna, annas));
+        shell("cd annas; echo y | tee model-00002-of-00003.safetensors > model-00003-of-00003.safetensors");
+        ok(push(anna, annas));
+        shell("rm annas/model-00003-*");
+        failed(push(anna, annas));
+    }
+}
