@@ -100,23 +100,18 @@ class FolderCommandsTest {
     }
 
     @Test
-    void push_says_what_it_leaves_out_and_warns_of_secrets_and_a_dry_run_publishes_nothing() throws IOException {
+    void push_says_what_it_leaves_out_and_a_dry_run_publishes_nothing() throws IOException {
         new TestTree()
                 .file(".env", "KEY=1")
                 .folder(".git")
                 .file(".x.0123abcd.part", "")
                 .writeFolder(source);
 
-        var ran = anna.run("push", source.toString(), "--dry-run", "--exclude", "test/");
+        var ran = anna.run("push", source.toString(), "--dry-run", "--exclude", "test/", "--allow", ".env");
 
         assertThat(ran.out()).contains("train/data.csv").doesNotContain("test/").endsWith(": 3 files, 1 link, 17 B\n");
         assertThat(ran.err())
-                .contains(
-                        "(version control data): .git",
-                        "(matched by --exclude): test",
-                        "own files): .x.",
-                        "warning: likely secrets",
-                        ".env");
+                .contains("(version control data): .git", "(matched by --exclude): test", "own files): .x.");
         assertThat(ben.run("versions", "anna/" + name).status()).isEqualTo(ExitStatus.NOT_FOUND.code());
     }
 

@@ -84,7 +84,7 @@ class LargeWatchTest extends WatchFixture {
     @Test
     void a_secret_that_is_written_into_a_published_file_holds_the_watch() throws Exception {
         Files.writeString(docs.resolve("padding/f1"), TOKEN);
-        awaitProblem("padding/f1 (a likely secret)");
+        awaitProblem("likely secrets: padding/f1");
     }
 
     @Test

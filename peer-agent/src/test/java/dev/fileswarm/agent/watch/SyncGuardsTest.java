@@ -64,6 +64,7 @@ class SyncGuardsTest extends SyncFixture {
                 .push(
                         PushRequest.of(folderOf(machine), PushTarget.parse(DOCS))
                                 .flag(PushRequest.Flag.ALLOW_EMPTY)
+                                .allowed(List.of("deletion", "excluded"))
                                 .build(),
                         NOBODY);
     }

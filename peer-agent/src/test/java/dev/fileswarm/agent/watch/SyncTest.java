@@ -5,6 +5,7 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.model.Strategy;
@@ -150,7 +151,8 @@ class SyncTest extends SyncFixture {
         awaitFile("anna", "a.txt", "Ben's");
         assertThat(folderOf("ben").resolve("moved/0")).exists();
 
-        anna().push(request(), NOBODY);
+        assertThat(TreeAgents.failureOf(() -> anna().push(request(), NOBODY))).hasMessageContaining("501 files");
+        anna().push(request().toBuilder().allowed(List.of("deletion")).build(), NOBODY);
         await().until(() -> Files.notExists(folderOf("ben").resolve("moved")));
         assertThat(statusOf("anna").sync()).isEqualTo(SyncRole.WRITER);
     }
@@ -240,7 +242,11 @@ class SyncTest extends SyncFixture {
         share(List.of("ben"), List.of());
         save("ben", "a.txt", "unrelated");
         trees("ben")
-                .push(PushRequest.of(folderOf("ben"), PushTarget.parse(DOCS)).build(), NOBODY);
+                .push(
+                        PushRequest.of(folderOf("ben"), PushTarget.parse(DOCS))
+                                .allowed(List.of("stale", "deletion"))
+                                .build(),
+                        NOBODY);
         awaitProblem("has no version that both come from");
         assertThat(docs.resolve("a.txt")).hasContent("first");
 

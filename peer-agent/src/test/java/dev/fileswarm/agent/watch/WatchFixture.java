@@ -67,8 +67,13 @@ public abstract class WatchFixture {
                 .build();
     }
 
-    void watch(int keep) throws Exception {
-        anna().push(request().toBuilder().watchKeep(keep).build(), NOBODY);
+    void watch(int keep, String... allowed) throws Exception {
+        anna().push(
+                        request().toBuilder()
+                                .watchKeep(keep)
+                                .allowed(List.of(allowed))
+                                .build(),
+                        NOBODY);
         awaitVersion(1, State.CURRENT);
     }
 

@@ -128,7 +128,11 @@ class WatchHoldsTest extends WatchFixture {
         Files.createSymbolicLink(latest, docs);
 
         assertThat(awaitVersion(1, State.HELD).advice()).contains("push " + latest);
-        anna().push(viaLink.options(PushOptions.DEFAULT).build(), NOBODY);
+        anna().push(
+                        viaLink.options(PushOptions.DEFAULT)
+                                .allowed(List.of("deletion"))
+                                .build(),
+                        NOBODY);
         write("a.txt", "edited");
         awaitVersion(3, State.CURRENT);
         assertThat(download(DOCS).toFile().list()).containsExactly("a.txt");
@@ -200,11 +204,11 @@ class WatchHoldsTest extends WatchFixture {
     @Test
     void a_likely_secret_that_is_published_may_move_but_not_multiply() throws Exception {
         write("sub/.env", TOKEN);
-        watch(5);
+        watch(5, "sub/.env");
         Files.move(docs.resolve("sub"), docs.resolve("moved"));
         awaitVersion(2, State.CURRENT);
 
         write(".env", TOKEN);
-        awaitProblem("a likely secret");
+        awaitProblem("likely secrets: .env");
     }
 }

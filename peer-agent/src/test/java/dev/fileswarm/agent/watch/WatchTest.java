@@ -151,7 +151,7 @@ class WatchTest extends WatchFixture {
 
         assertThat(events.toString()).contains("lacks the changes to a.txt");
         writers.forEach(Process::destroy);
-        awaitProblem("a.txt (its read access is restricted)");
+        awaitProblem("restricted here: a.txt");
     }
 
     @Test
@@ -182,14 +182,14 @@ class WatchTest extends WatchFixture {
     @Test
     void a_new_secret_holds_it_until_a_push_by_hand() throws Exception {
         write(".env", "A=1");
-        watch(5);
+        watch(5, ".env");
         write(".env", "A=2");
         awaitVersion(2, State.CURRENT);
 
         write("a.txt", TOKEN);
         WatchStatus held = awaitVersion(2, State.HELD);
-        assertThat(held.problem()).contains("a.txt (a likely secret)").doesNotContain(".env");
-        assertThat(held.advice()).endsWith("fileswarm push " + docs + " anna/docs");
+        assertThat(held.problem()).contains("likely secrets: a.txt").doesNotContain(".env");
+        assertThat(held.advice()).endsWith("fileswarm push " + docs + " anna/docs --allow a.txt");
         await().untilAsserted(() -> assertThat(agents.agent("anna").people().unread())
                 .anyMatch(entry -> entry.notice() instanceof Notice.Note note
                         && note.needsAttention()

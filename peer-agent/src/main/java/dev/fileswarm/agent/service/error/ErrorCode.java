@@ -122,9 +122,9 @@ public enum ErrorCode {
     BROKEN_LINK(Kind.FAILED, "The folder to push has a broken link, or a loop of links"),
     TREE_TOO_LARGE(Kind.FAILED, "The folder or version exceeds a limit"),
     EMPTY_PUSH(Kind.FAILED, "The push or move would leave the tag with no files or no bytes"),
-    UNSAFE_PUSH(Kind.FAILED, "A strict push has a warning"),
+    UNSAFE_PUSH(Kind.FAILED, "The [review](review.md) has stopped the command"),
     NOT_CURRENT(Kind.FAILED, "With `--if-current`, the folder does not include the tag's version"),
-    PRIVATE_FILES(Kind.FAILED, "A push without a name would make a new public artifact of private files"),
+    PRIVATE_FILES(Kind.FAILED, "Files of a private artifact or repository would get other readers"),
 
     // Downloads
     NO_SOURCE(Kind.NO_PEERS, "No online machine had the data within `--give-up-after`"),

@@ -140,7 +140,9 @@ class PageDataTest {
             JsonNode refusal = page.post(
                     "pushes",
                     Map.of("path", source.toString(), "name", "docs", "message", "", "readers", List.of("@lab")));
-            assertThat(refusal.path("code").asString("")).isEqualTo("not-confirmed");
+            assertThat(refusal.path("code").asString("")).isEqualTo("unsafe-push");
+            assertThat(refusal.path("findings").path(0).path("kind").asString(""))
+                    .isEqualTo("EXCLUDED");
             assertThat(agents.agent("anna").readers().find(Reference.parse("docs")))
                     .isEmpty();
             assertThat(page.post("withdrawals", Map.of("paths", List.of(source.toString())))

@@ -179,12 +179,14 @@ class ImportTest {
     }
 
     @Test
-    void gated_private_and_renamed_repositories_are_pointed_out() {
+    void gated_and_private_repositories_are_refused_and_a_renamed_one_is_pointed_out() {
         hub.info.put("gated", "manual");
-        assertThat(run("", "--quiet").err()).contains("warning", "is gated", "every machine");
+        assertThat(run("", "--quiet").err())
+                .contains("nothing was imported", "is gated", "--readers", "--allow private");
 
         hub.info.putAll(Map.of("private", true, "id", "new/name"));
-        assertThat(run("").err()).contains("is private", "now calls this repository new/name");
+        assertThat(run("", "--json").err()).contains("private-files", "is private");
+        assertThat(run("", "--allow", "private").err()).contains("now calls this repository new/name");
     }
 
     @Test
@@ -199,18 +201,17 @@ class ImportTest {
     }
 
     @Test
-    void a_missing_shard_is_named_and_strict_refuses_it_even_if_the_commit_is_imported() {
+    void a_missing_shard_is_refused_until_it_is_allowed() {
         hub.commit(repository, "main", Map.of("model-00001-of-00002.bin", "weights"));
-        String warning = "missing: model-00002-of-00002.bin";
 
-        for (int round = 0; round < 2; round++) {
-            var strict = run("", "--strict");
-            assertThat(strict.err()).containsOnlyOnce(warning).contains("nothing was imported");
-            assertThat(strict.status()).isOne();
-            var lenient = run("");
-            assertThat(lenient.err()).containsOnlyOnce(warning);
-            assertThat(lenient.status()).isZero();
-        }
+        var refused = run("");
+        assertThat(refused.err())
+                .containsOnlyOnce("missing: model-00002-of-00002.bin")
+                .contains("nothing was imported");
+        assertThat(refused.status()).isOne();
+
+        assertThat(run("", "--allow", "model-00002-of-00002.bin").status()).isZero();
+        assertThat(run("", "--strict").status()).isZero();
     }
 
     @Test

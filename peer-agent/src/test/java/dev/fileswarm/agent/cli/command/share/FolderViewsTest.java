@@ -84,8 +84,8 @@ class FolderViewsTest {
         assertThat(terminal(anna).run("status").out()).contains("0 files and 1 artifact shared");
 
         Files.writeString(annas.resolve(".env"), "A=1");
-        await().untilAsserted(() -> assertThat(anna.run("shares", "--json").out())
-                .contains("\"state\":\"held\"", ".env (a likely secret)"));
+        await().untilAsserted(() ->
+                assertThat(anna.run("shares", "--json").out()).contains("\"state\":\"held\"", "likely secrets: .env"));
         var inbox = await().until(() -> anna.run("inbox"), ran -> ran.err().contains("is held"));
         assertThat(inbox.out()).doesNotContain("is held");
         Files.delete(annas.resolve(".env"));
@@ -306,7 +306,7 @@ class FolderViewsTest {
     }
 
     @Test
-    void offering_private_files_asks_a_person_and_warns_a_script() {
+    void offering_private_files_asks_a_person_and_stops_a_script() {
         String plan = annas.resolve("plan").toString();
         assertThat(terminal(anna).typing("\n").run("offer", plan).err())
                 .contains("anna/docs", "Offer anyway?", "nothing was offered");
@@ -315,7 +315,7 @@ class FolderViewsTest {
         succeed(terminal(anna).typing("y\n"), "offer", plan);
         assertThat(anna.run("offer", annas.resolve("notes").toString()).err())
                 .contains("files of the private anna/docs");
-        assertThat(homes.tracker().offersOf("anna")).hasSize(2);
+        assertThat(homes.tracker().offersOf("anna")).hasSize(1);
 
         homes.stop(anna);
         assertThat(terminal(anna).typing("n\n").run("seed", annas.toString()).err())

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code push} and {@code offer} refuse or warn of. Each test has an artifact whose first version has three files. */
+/** What {@code push} and {@code offer} refuse. Each test has an artifact whose first version has three files. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @Tag("slow")
@@ -61,13 +61,13 @@ class PushGuardsTest {
     private void assertRefused(CommandLineRunner home, String... arguments) {
         var ran = home.run(arguments);
         assertThat(ran.status()).as(ran.err()).isEqualTo(1);
-        assertThat(ran.err()).contains("anna/" + name + ":v1 (3 files)", "--allow-empty");
+        assertThat(ran.err()).contains("anna/" + name + ":v1 (3 files)", "--allow empty");
         assertThat(anna.run("versions", "anna/" + name).out()).contains("v1").doesNotContain("v2");
     }
 
     @Test
     void promoting_an_empty_version_is_refused_like_pushing_it() {
-        succeed(anna, "push", empty.toString(), name + ":beta");
+        succeed(anna, "push", empty.toString(), name + ":beta", "--allow", "empty");
 
         for (var ran : List.of(anna.run("tag", name + ":beta", "latest"), anna.run("rollout", "start", name + ":v2"))) {
             assertThat(ran.status()).as(ran.err()).isEqualTo(1);
@@ -111,8 +111,8 @@ class PushGuardsTest {
 
         var newTag = anna.run("push", empty.toString(), name + ":beta");
 
-        assertThat(newTag.status()).as(newTag.err()).isZero();
-        assertThat(newTag.err()).contains("warning: " + empty + " has no files");
+        assertThat(newTag.status()).as(newTag.err()).isEqualTo(1);
+        assertThat(newTag.err()).contains(empty + " has no files").doesNotContain(":v1");
     }
 
     @Test
@@ -124,15 +124,22 @@ class PushGuardsTest {
     }
 
     @Test
-    void losing_most_files_or_most_bytes_is_warned_of() {
-        assertThat(anna.run("push", source.toString(), "--exclude", "a", "--dry-run")
-                        .err())
-                .isEqualTo("fileswarm: left out 1 path (matched by --exclude): a\n");
-        assertThat(anna.run("push", source.toString(), "--exclude", "?", "--dry-run")
-                        .err())
-                .contains("warning: most files are gone: anna/" + name + ":v1 has 3, and this version has 1");
-        assertThat(anna.run("push", source.toString(), "--exclude", "large").err())
-                .contains("warning: most bytes are gone");
+    void losing_most_files_or_most_bytes_is_refused_unless_the_loss_is_small_or_a_checkpoint_comes()
+            throws IOException {
+        String path = source.toString();
+        succeed(anna, "push", path, "--exclude", "?", "--dry-run");
+        succeed(anna, "push", path, "--exclude", "large", "--dry-run");
+        Files.writeString(source.resolve("c"), name);
+        Files.write(source.resolve("large"), new byte[1 << 20]);
+        succeed(anna, "push", path);
+
+        assertThat(anna.run("push", path, "--exclude", "?").err())
+                .contains(
+                        "most files are gone: anna/" + name + ":v2 has 4, and this version has 1", "--allow deletion");
+        assertThat(anna.run("push", path, "--exclude", "large").err())
+                .contains("nothing was pushed", "most bytes are gone");
+        Files.writeString(source.resolve("model.pt"), "weights");
+        succeed(anna, "push", path, "--exclude", "large");
     }
 
     @Test
@@ -145,26 +152,21 @@ class PushGuardsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "model.safetensors, look incomplete",
-        "token, likely secrets",
-        "large, most bytes are gone",
-        "A, differ only by case"
-    })
-    void strict_refuses_what_is_otherwise_one_warning(String file, String warning) throws IOException {
+    @CsvSource({"model.safetensors, look incomplete", "token, likely secrets", "A, only by case"})
+    void a_finding_stops_a_script_until_it_is_allowed(String file, String warning) throws IOException {
         String path = source.toString();
         succeed(anna, "push", path, "--strict");
         Files.writeString(source.resolve(file), "@\0\0\0\0\0\0\0{"); // the start of a safetensors header
 
-        for (var ran : List.of(anna.run("push", path, "--strict"), anna.run("push", path, "--strict", "--dry-run"))) {
+        for (var ran : List.of(anna.run("push", path), anna.run("push", path, "--strict", "--dry-run"))) {
             assertThat(ran.status()).as(ran.err()).isEqualTo(1);
-            assertThat(ran.err()).containsOnlyOnce(warning).contains("--strict");
+            assertThat(ran.err()).containsOnlyOnce(warning).contains("--allow ");
         }
         assertThat(anna.run("versions", "anna/" + name).out()).contains("v1").doesNotContain("v2");
-        for (var ran : List.of(anna.run("push", path, "--dry-run"), anna.run("push", path))) {
-            assertThat(ran.status()).as(ran.err()).isZero();
-            assertThat(ran.err()).containsOnlyOnce(warning);
-        }
+        succeed(anna, "push", path, "--allow", ".");
+        Files.writeString(source.resolve("b"), "edited");
+        assertThat(anna.run("push", path).err()).doesNotContain(warning);
+        assertThat(anna.run("versions", "anna/" + name).out()).contains("v3");
     }
 
     @Test
@@ -183,7 +185,7 @@ class PushGuardsTest {
     }
 
     @Test
-    void push_and_offer_warn_of_a_private_key_and_of_a_restricted_file() throws IOException {
+    void push_and_offer_refuse_a_private_key_and_a_restricted_file() throws IOException {
         Path key = Files.writeString(source.resolve("deploy"), "-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl\n");
         Path notes = Files.writeString(source.resolve("notes"), name);
         Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -191,9 +193,11 @@ class PushGuardsTest {
 
         for (var ran :
                 List.of(anna.run("push", source.toString()), anna.run("offer", key.toString(), notes.toString()))) {
+            assertThat(ran.status()).isEqualTo(1);
             assertThat(ran.err())
-                    .containsPattern("warning: likely secrets.*deploy")
-                    .containsPattern("warning: read access is restricted.*notes");
+                    .containsPattern("likely secrets: \\S*deploy")
+                    .containsPattern("restricted here: \\S*notes");
         }
+        assertThat(anna.run("shares").out()).doesNotContain("deploy", "notes");
     }
 }

@@ -19,7 +19,7 @@ class LikelySecretsLimitTest {
         Path secret = Files.writeString(folder.resolve("notes"), "ghp_" + "a1B2".repeat(9));
         FileStatus status = FileStatus.of(plain);
         LikelySecrets secrets = new LikelySecrets(Set.of(status.identity()));
-        for (int i = 0; i < LikelySecrets.MAX_PROBED_FILES; i++) secrets.examine("plain", plain, status, status);
+        for (int i = 0; i < LikelySecrets.MAX_PROBED_FILES; i++) secrets.examine("plain", plain, status, status, false);
         secrets.examine(secret, List.of(secret));
         assertThat(secrets.credentials().paths()).isEmpty();
 
