@@ -2,6 +2,7 @@ package dev.fileswarm.agent.artifact;
 
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.peer.transfer.OwnGrants;
+import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.event.FeedEvent;
 import dev.fileswarm.agent.tracker.event.FeedListener;
@@ -10,11 +11,13 @@ import dev.fileswarm.agent.tracker.machine.Lease;
 import dev.fileswarm.agent.tracker.machine.Session;
 import dev.fileswarm.agent.tracker.presence.PresenceListener;
 import dev.fileswarm.agent.tracker.presence.TrackerLoop;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.Grant;
 import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -22,19 +25,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * This machine's grants for the private artifacts that it has used. They are stored, so that readers can still exchange data
  * after a restart without the tracker. Thread-safe.
+ *
+ * <p>An artifact never becomes public again. If the tracker gives no grant for one that this machine knows as private, the machine is no
+ * longer a reader, or a restore has lost the list. It then serves none of the artifact's versions.
  */
 public final class Grants implements OwnGrants, PresenceListener, FeedListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Grants.class);
@@ -59,6 +68,17 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     /** A failed round goes on where it stopped, so that a rate limit cannot starve the last artifacts. Used by the loop alone. */
     private final SequencedSet<Reference> due = new LinkedHashSet<>();
 
+    /** Artifacts that this machine holds, and that an event has shown to be private. */
+    private final Queue<Reference> reported = new ConcurrentLinkedQueue<>();
+
+    private volatile @Nullable Library library;
+    private volatile Keeper keeper = _ -> {};
+
+    /** Looks after a private artifact after each renewal. Runs without this object's lock. */
+    interface Keeper {
+        void keepPrivate(Reference artifact) throws IOException;
+    }
+
     public Grants(ArtifactClient tracker, PeerKey clusterKey, Catalogue catalogue) {
         this.tracker = tracker;
         this.clusterKey = clusterKey;
@@ -68,6 +88,17 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
                 .values(PREFIX)
                 .forEach((key, text) ->
                         apply(Reference.parse(key.substring(PREFIX.length())), Grant.verify(text, clusterKey)));
+    }
+
+    /** From now on, withholds the library's copies of private artifacts for which there is no grant. */
+    public synchronized void guard(Library guarded) {
+        library = guarded;
+        byArtifact.forEach((artifact, grant) -> guarded.withhold(artifact.artifact(), grant.isEmpty()));
+    }
+
+    void use(Keeper newKeeper) {
+        keeper = newKeeper;
+        loop.wake();
     }
 
     /** Adds a listener for renewed and revoked grants. It must not block. */
@@ -142,15 +173,22 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
                 .filter(former ->
                         grant.filter(next -> next.scope().equals(former)).isEmpty());
         byArtifact.put(artifact, grant);
+        Library guarded = library;
+        if (guarded != null) guarded.withhold(artifact.artifact(), grant.isEmpty());
         ended.ifPresent(byScope::remove);
         grant.ifPresent(next -> byScope.put(next.scope(), next));
         Stream.concat(ended.stream(), grant.map(Grant::scope).stream())
                 .forEach(scope -> listeners.forEach(listener -> listener.accept(scope)));
     }
 
-    private void renewAll() throws TrackerException {
+    private void renewAll() throws IOException {
+        while (!reported.isEmpty()) due.add(reported.remove());
         due.addAll(byArtifact.keySet());
-        while (!due.isEmpty()) renew(due.removeFirst());
+        while (!due.isEmpty()) {
+            Reference artifact = due.removeFirst();
+            renew(artifact);
+            keeper.keepPrivate(artifact);
+        }
     }
 
     /** A machine that has slept may have expired grants although no reader has changed. */
@@ -173,6 +211,11 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
 
     @Override
     public void on(FeedEvent event) {
+        Library guarded = library;
+        if (event instanceof FeedEvent.ReadersChanged(ArtifactId artifact)
+                && artifact != null
+                && guarded != null
+                && !guarded.contentsOf(artifact).isEmpty()) reported.add(artifact.latest());
         if (event instanceof FeedEvent.ReadersChanged || event instanceof FeedEvent.Opened) loop.wake();
     }
 

@@ -34,18 +34,24 @@ final class ReaderHistory {
      *
      * @param readers the entries that gave access; null if only a grant was seen
      * @param lost whether the tracker has lost this state, which is then kept until a confirmation
+     * @param entries the whole list with its keys; null if it was not seen
      */
-    record Seen(String scope, long epoch, @Nullable List<String> readers, boolean lost) {
+    record Seen(
+            String scope,
+            long epoch,
+            @Nullable List<String> readers,
+            boolean lost,
+            @Nullable List<ReaderList.Reader> entries) {
         static Seen of(ReaderList list) {
-            return new Seen(list.scope().id(), list.epoch(), activeIn(list), false);
+            return new Seen(list.scope().id(), list.epoch(), activeIn(list), false, list.readers());
         }
 
         Seen after(ReaderList list) {
-            // The owner has made this list anew. That settles its machines, but not the members of a group.
-            boolean isNamedAnew = !scope.equals(list.scope().id())
-                    && list.readers().stream().allMatch(reader -> reader.key() != null);
-            boolean isSettled = isNamedAnew || list.isConfirmedAfter(epoch);
-            return !isSettled && (lost || list.lacks(epoch)) ? new Seen(scope, epoch, readers, true) : of(list);
+            // A list that was made anew has no history to show who has left a group since the backup.
+            boolean hasUnknownMembers = !scope.equals(list.scope().id())
+                    && list.readers().stream().anyMatch(reader -> reader.key() == null);
+            boolean isLost = (lost || list.lacks(epoch) || hasUnknownMembers) && !list.isConfirmedAfter(epoch);
+            return isLost ? new Seen(scope, epoch, readers, true, entries) : of(list);
         }
 
         /** The entries that give access now, and did not in this state. */
@@ -83,13 +89,21 @@ final class ReaderHistory {
     /** Takes a grant as the first known state, unless there is one. */
     synchronized void beginWith(Reference artifact, Grant grant) {
         if (!byArtifact.containsKey(artifact))
-            store(artifact, new Seen(grant.scope().id(), grant.epoch(), null, false));
+            store(artifact, new Seen(grant.scope().id(), grant.epoch(), null, false, null));
     }
 
     /** Reads the list if a new grant shows a change. A machine that only downloads has no state, and makes no request. */
     void follow(Reference artifact, Grant grant) throws TrackerException {
         Seen seen = byArtifact.get(artifact);
         if (seen != null && seen.epoch() != grant.epoch()) read(artifact);
+    }
+
+    /** The entries that the tracker last had. Empty if they are unknown, or may have changed while they awaited a confirmation. */
+    List<ReaderList.Reader> lastEntries(Reference artifact) {
+        return Optional.ofNullable(byArtifact.get(artifact))
+                .filter(seen -> !seen.lost())
+                .map(Seen::entries)
+                .orElse(List.of());
     }
 
     Optional<Seen> lostState(Reference artifact) {

@@ -15,12 +15,17 @@ import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and changes the readers of artifacts at the tracker. Thread-safe. */
 public final class Readers implements ReadersService {
+    private static final Logger log = LoggerFactory.getLogger(Readers.class);
+
     private final TrackerClient tracker;
     private final PeerName self;
     private final Grants grants;
@@ -35,6 +40,38 @@ public final class Readers implements ReadersService {
         this.self = self;
         this.grants = grants;
         this.writers = writers;
+        grants.use(this::keepPrivate);
+    }
+
+    /**
+     * Records the readers of one of this machine's own private artifacts, and names them again if the tracker has lost the list.
+     * Synchronized, so that it cannot overwrite a list that the user is setting.
+     */
+    private synchronized void keepPrivate(Reference artifact) throws IOException {
+        if (!self.equals(artifact.owner()) || read(self, artifact.name()).isPresent()) return;
+        List<String> names = new ArrayList<>();
+        for (ReaderList.Reader reader : grants.history().lastEntries(artifact)) {
+            if (reader.key() == null || hasSameKey(reader)) names.add(reader.name());
+        }
+        tracker.artifacts().setReaders(self, artifact.name(), names);
+        log.warn("the tracker had lost the readers of {}, which is now private again for {}", artifact, names);
+        try {
+            writers.resend(artifact.name()); // a writer that was removed since the backup could read
+        } catch (AgentException e) {
+            log.warn("cannot restore the writers of {}: {}", artifact, e.getMessage());
+        }
+        grants.renew(artifact);
+    }
+
+    /** After a restore, a name may be free, or belong to another machine. */
+    private boolean hasSameKey(ReaderList.Reader reader) throws TrackerException {
+        try {
+            return String.valueOf(tracker.peer(new PeerName(reader.name())).key())
+                    .equals(reader.key());
+        } catch (TrackerProblemException e) {
+            if (e.is(ProblemCode.UNKNOWN_PEER)) return false;
+            throw e;
+        }
     }
 
     @Override
@@ -193,6 +230,6 @@ public final class Readers implements ReadersService {
     private static AgentException listLost(Reference artifact) {
         return ErrorCode.READERS_NOT_FOUND.exception(
                 artifact + " was private, but the tracker has no readers for it, so this version would be public",
-                "the tracker may have been restored from a backup; the owner can name the readers again with --readers");
+                "the tracker may have been restored from a backup; push again once the owner's agent is online, which names the readers again");
     }
 }

@@ -26,11 +26,15 @@ class ReaderHistoryTest {
     }
 
     @Test
-    void a_list_that_was_made_anew_needs_a_confirmation_only_for_groups() {
-        assertThat(seen.after(newList(BEN)).lost()).isFalse();
-        assertThat(seen.after(newList(new ReaderList.Reader("@gpu", null, false)))
+    void a_list_that_was_made_anew_needs_a_confirmation_for_groups_and_after_any_loss_of_access() {
+        ReaderHistory.Seen unchanged = ReaderHistory.Seen.of(list(1, null, null));
+
+        assertThat(unchanged.after(newList(BEN)).lost()).isFalse();
+        assertThat(unchanged
+                        .after(newList(new ReaderList.Reader("@gpu", null, false)))
                         .lost())
                 .isTrue();
+        assertThat(seen.after(newList(BEN)).lost()).isTrue();
     }
 
     private static ReaderList list(long epoch, @Nullable List<Long> earlier, @Nullable Long confirmed) {

@@ -203,7 +203,7 @@ record DownloadServices(
         network.feed().listen(artifacts.grants());
         network.feed().listen(subscriptions.events());
         network.feed().listen(network.connectivity());
-        artifacts.grants().onChange(_ -> subscriptions.events().on(new FeedEvent.ReadersChanged()));
+        artifacts.grants().onChange(_ -> subscriptions.events().on(new FeedEvent.ReadersChanged(null)));
 
         Gateways.Parts parts = new Gateways.Parts(
                 network.tracker(),

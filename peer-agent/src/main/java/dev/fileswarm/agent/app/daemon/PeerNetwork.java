@@ -68,7 +68,7 @@ record PeerNetwork(Listener listener, Lanes lanes, PeerPool pool, DuplicateIdent
                         users.standing()::credential,
                         users.grants()),
                 name -> people.blockList().isBlocked(name) || users.bans().isBanned(name),
-                (content, scope) -> users.library().find(content, scope).orElse(null),
+                (content, scope) -> users.library().findForPeer(content, scope).orElse(null),
                 transport,
                 lanes,
                 new PoolListeners(users.told(), people.links(), users.meetings()),
@@ -78,6 +78,7 @@ record PeerNetwork(Listener listener, Lanes lanes, PeerPool pool, DuplicateIdent
         opened.add(people.start(pool, timers, users.feed()));
         users.bans().onChange(pool::blocksChanged);
         users.grants().onChange(pool::grantChanged);
+        users.grants().guard(users.library());
         DuplicateIdentity duplicate = new DuplicateIdentity(settings.name(), identity.key(), transport, Clock.system());
         try {
             Listener listener = transport.listen(

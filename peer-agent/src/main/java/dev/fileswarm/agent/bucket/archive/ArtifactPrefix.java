@@ -7,6 +7,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.http.Json;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.content.Digest;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
@@ -38,6 +39,10 @@ record ArtifactPrefix(ObjectStore store, BucketPath path) {
 
     static ArtifactPrefix of(ObjectStore store, BucketPath prefix, Reference artifact) {
         return new ArtifactPrefix(store, prefix.resolve(artifact.artifact().canonical()));
+    }
+
+    ArtifactId artifact() {
+        return ArtifactId.parse(path.parent().name() + "/" + path.name());
     }
 
     /** Whether a key has the form of a record or an object of any artifact. */

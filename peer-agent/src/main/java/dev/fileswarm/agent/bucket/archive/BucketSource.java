@@ -74,7 +74,7 @@ final class BucketSource implements ContentSource {
     }
 
     Hold hold() {
-        return new Hold(this, Hold.Reason.BUCKET, part.scope());
+        return new Hold(this, Hold.Reason.BUCKET, part.scope(), prefix.artifact());
     }
 
     /** Holds the chunks whose objects have no problem, and returns the first problem. */

@@ -168,10 +168,10 @@ public final class SharedTree implements ContentSource {
 
     /** The body comes last, so that a peer that finds it also finds the index. A missing copy serves nothing. */
     List<Hold> holds() {
-        Hold ofBody = new Hold(this, Hold.Reason.TREE, copy.scope());
+        Hold ofBody = new Hold(this, Hold.Reason.TREE, copy.scope(), copy.artifact());
         if (copy.isMissing()) return List.of(ofBody);
-        Stream<Hold> ofMetadata =
-                Stream.concat(patch.stream(), metadata.stream()).map(source -> source.hold(copy.scope()));
+        Stream<Hold> ofMetadata = Stream.concat(patch.stream(), metadata.stream())
+                .map(source -> source.hold(copy.scope()).in(copy.artifact()));
         return Stream.concat(ofMetadata, Stream.of(ofBody)).toList();
     }
 

@@ -181,13 +181,16 @@ public final class ServedArtifacts {
     }
 
     private boolean isHidden(Reference artifact) throws AgentException {
-        return !isNamed(artifact) && artifacts.readers().find(artifact).isPresent();
+        return !isNamed(artifact)
+                && (artifacts.grants().isKnown(artifact)
+                        || artifacts.readers().find(artifact).isPresent());
     }
 
     private boolean isServed(ArtifactVersion version) {
-        return !version.scope().isPrivate()
-                || (isNamed(version.artifact().latest())
-                        && !artifacts.grants().isRevoked(version.artifact().latest()));
+        Reference artifact = version.artifact().latest();
+        if (version.scope().isPrivate())
+            return isNamed(artifact) && !artifacts.grants().isRevoked(artifact);
+        return isNamed(artifact) || !artifacts.grants().isKnown(artifact);
     }
 
     private boolean isNamed(Reference artifact) {

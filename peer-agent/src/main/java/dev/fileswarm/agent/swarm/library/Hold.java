@@ -3,10 +3,20 @@ package dev.fileswarm.agent.swarm.library;
 import dev.fileswarm.agent.content.store.PartFile;
 import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.signing.Scope;
+import org.jspecify.annotations.Nullable;
 
-/** A source of verified bytes of one content, the reason why the agent has it, and who may read it. */
-public record Hold(ContentSource source, Reason reason, Scope scope) {
+/**
+ * A source of verified bytes of one content, the reason why the agent has it, and who may read it.
+ *
+ * @param artifact for the parts of a finished copy of a version; otherwise null
+ */
+public record Hold(
+        ContentSource source,
+        Reason reason,
+        Scope scope,
+        @Nullable ArtifactId artifact) {
     /** Why the agent holds a content. */
     public enum Reason {
         /** A whole file that was offered or downloaded. */
@@ -21,6 +31,14 @@ public record Hold(ContentSource source, Reason reason, Scope scope) {
         CACHE,
         /** Objects in the bucket of an archive. */
         BUCKET
+    }
+
+    public Hold(ContentSource source, Reason reason, Scope scope) {
+        this(source, reason, scope, null);
+    }
+
+    public Hold in(ArtifactId artifact) {
+        return new Hold(source, reason, scope, artifact);
     }
 
     public static Hold of(PartFile unfinished) {

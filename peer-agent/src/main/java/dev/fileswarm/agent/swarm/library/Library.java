@@ -6,6 +6,7 @@ import dev.fileswarm.agent.peer.transfer.ContentSource;
 import dev.fileswarm.protocol.content.ChunkIndex;
 import dev.fileswarm.protocol.content.ChunkSet;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.signing.Scope;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,6 +67,8 @@ public final class Library {
     /** By the names of the copies. */
     private final Map<String, ContentId> provisional = new ConcurrentHashMap<>();
 
+    private final Set<ArtifactId> withheld = ConcurrentHashMap.newKeySet();
+
     public Library(Announcements announcements) {
         this.announcements = announcements;
     }
@@ -124,14 +127,37 @@ public final class Library {
 
     /** Returns what a reader in the scope may read: a whole file if there is one, and otherwise all such holds as one source. */
     public Optional<ContentSource> find(ContentId content, Scope scope) {
-        return combine(content, held -> held.supplies(scope));
+        return combine(content, hold -> hold.scope().supplies(scope));
     }
 
-    private synchronized Optional<ContentSource> combine(ContentId content, Predicate<Scope> isIncluded) {
+    /** Like {@link #find}, without the copies of {@linkplain #withhold withheld} artifacts. */
+    public Optional<ContentSource> findForPeer(ContentId content, Scope scope) {
+        return combine(
+                content,
+                hold -> hold.scope().supplies(scope)
+                        && (hold.artifact() == null || !withheld.contains(hold.artifact())));
+    }
+
+    /** Stops or resumes serving all copies of an artifact to other machines, also those of its public versions. */
+    public void withhold(ArtifactId artifact, boolean isWithheld) {
+        if (isWithheld ? withheld.add(artifact) : withheld.remove(artifact))
+            contentsOf(artifact).forEach(this::announce);
+    }
+
+    /** The contents of this machine's finished copies of an artifact's versions. */
+    public synchronized List<ContentId> contentsOf(ArtifactId artifact) {
+        return Stream.of(Hold.Reason.METADATA, Hold.Reason.TREE, Hold.Reason.BUCKET)
+                .flatMap(reason -> byReason.getOrDefault(reason, Set.of()).stream())
+                .filter(hold -> artifact.equals(hold.artifact()))
+                .map(Hold::content)
+                .toList();
+    }
+
+    private synchronized Optional<ContentSource> combine(ContentId content, Predicate<Hold> isIncluded) {
         List<ContentSource> sources = new ArrayList<>();
         List<ContentSource> remote = new ArrayList<>();
         for (Hold hold : byContent.getOrDefault(content, Set.of())) {
-            if (!isIncluded.test(hold.scope())) continue;
+            if (!isIncluded.test(hold)) continue;
             if (hold.reason() == Hold.Reason.FILE) return Optional.of(hold.source());
             (hold.reason() == Hold.Reason.BUCKET ? remote : sources).add(hold.source());
         }

@@ -6,10 +6,12 @@ import dev.fileswarm.agent.tracker.http.Required;
 import dev.fileswarm.agent.tracker.machine.PeerInfo;
 import dev.fileswarm.agent.tracker.offer.Offer;
 import dev.fileswarm.protocol.content.ContentId;
+import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What the tracker's stream of events tells. Events are hints; the tracker's lists are the truth. */
 public sealed interface FeedEvent {
@@ -60,8 +62,12 @@ public sealed interface FeedEvent {
         }
     }
 
-    /** The readers of an artifact that this machine reads have changed. */
-    record ReadersChanged() implements FeedEvent {}
+    /**
+     * The readers of an artifact that this machine reads have changed.
+     *
+     * @param artifact null if the event does not say which
+     */
+    record ReadersChanged(@Nullable ArtifactId artifact) implements FeedEvent {}
 
     /** A peer asked where this one is. */
     record Introduced(PeerInfo from) implements FeedEvent {

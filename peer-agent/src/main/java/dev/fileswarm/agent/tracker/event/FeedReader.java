@@ -23,6 +23,7 @@ public final class FeedReader extends EventSourceListener {
     private static final JavaType ROLLOUT = Json.type(Rollout.class);
     private static final JavaType ARCHIVES = Json.type(FeedEvent.RolloutChanged.class);
     private static final JavaType ASSIGNMENT = Json.type(Assignment.class);
+    private static final JavaType READERS = Json.type(FeedEvent.ReadersChanged.class);
     private static final JavaType READY = Json.type(Ready.class);
     private static final JavaType REASON = Json.type(Reason.class);
 
@@ -104,7 +105,7 @@ public final class FeedReader extends EventSourceListener {
                         yield new FeedEvent.RolloutChanged(rollout.owner(), rollout.name(), rollout);
                     }
                     case "archives" -> FeedReader.<FeedEvent.RolloutChanged>parse(data, ARCHIVES);
-                    case "readers" -> new FeedEvent.ReadersChanged();
+                    case "readers" -> FeedReader.<FeedEvent.ReadersChanged>parse(data, READERS);
                     case "introduction" -> FeedReader.<FeedEvent.Introduced>parse(data, INTRODUCED);
                     case "dial-back" -> new FeedEvent.DialBack(parse(data, PEER));
                     case "resync" -> new FeedEvent.Resync(reason(data));
