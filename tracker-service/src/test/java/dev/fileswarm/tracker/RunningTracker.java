@@ -80,6 +80,13 @@ public final class RunningTracker implements AutoCloseable {
         return start(process(data, options));
     }
 
+    /** Starts on a database. Its URI goes into the environment, since {@code --mongodb} takes no password. */
+    public static RunningTracker startOn(String uri, Path data, String... options) {
+        ProcessBuilder process = process(data, options);
+        process.environment().put(MongoUri.VARIABLE, uri);
+        return start(process);
+    }
+
     /** Starts in that working folder, and can write no file beyond that many KiB, as if its disk were full. */
     public static RunningTracker startConfined(Path workingFolder, int kib, Path data, String... options) {
         ProcessBuilder process = process(data, options).directory(workingFolder.toFile());

@@ -149,6 +149,11 @@ final class Fileswarm {
         return new Fileswarm(home, prefix, more, limitSeconds, isProcess, onStart);
     }
 
+    /** Its trackers use that store, if there is one. The URI goes into the environment, since {@code --mongodb} takes no password. */
+    Fileswarm on(Optional<GivenStore> store) {
+        return store.map(given -> with("FILESWARM_MONGODB_URI", given.uri())).orElse(this);
+    }
+
     /** Run by another program, such as one that changes the user. */
     Fileswarm through(String... program) {
         return new Fileswarm(home, List.of(program), environment, limitSeconds, true, onStart);

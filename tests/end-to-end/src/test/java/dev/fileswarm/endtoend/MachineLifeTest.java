@@ -38,10 +38,9 @@ class MachineLifeTest {
         trackerHome = home;
         store = GivenStore.fresh();
         // A tracker behind a proxy is closed, also on loopback.
-        List<String> command =
-                new ArrayList<>(List.of("tracker", "--port=0", "--management-port=0", "--trusted-proxies=127.0.0.1"));
-        store.ifPresent(given -> command.add("--mongodb=" + given.uri()));
-        tracker = Fileswarm.inProcess(home).start(command.toArray(String[]::new));
+        tracker = Fileswarm.inProcess(home)
+                .on(store)
+                .start("tracker", "--port=0", "--management-port=0", "--trusted-proxies=127.0.0.1");
         url = tracker.await("tracker listening on (http\\S+)").group(1);
     }
 

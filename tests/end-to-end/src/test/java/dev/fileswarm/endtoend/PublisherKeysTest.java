@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,15 +37,14 @@ class PublisherKeysTest {
     static void start() {
         store = GivenStore.fresh();
         operator = home("operator");
-        List<String> command = new ArrayList<>(List.of(
-                "tracker",
-                "--bind=0.0.0.0",
-                "--advertise=127.0.0.1",
-                "--port=0",
-                "--management-port=0",
-                "--limits=requests-per-address=100000,sign-ins-per-address=100000"));
-        store.ifPresent(given -> command.add("--mongodb=" + given.uri()));
-        tracker = operator.start(command.toArray(String[]::new));
+        tracker = operator.on(store)
+                .start(
+                        "tracker",
+                        "--bind=0.0.0.0",
+                        "--advertise=127.0.0.1",
+                        "--port=0",
+                        "--management-port=0",
+                        "--limits=requests-per-address=100000,sign-ins-per-address=100000");
         link = tracker.await("join link +(https\\S+)").group(1);
         tracker.await("listening on https");
         jobLink =

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +35,8 @@ class SeveralTrackersOnGivenStoreTest {
         store = GivenStore.fresh().orElseThrow();
         for (String name : List.of("one", "two")) {
             Running tracker = Fileswarm.at(folder.resolve("tracker-" + name))
-                    .start("tracker", "--port", "0", "--management-port", "0", "--mongodb", store.uri());
+                    .on(Optional.of(store))
+                    .start("tracker", "--port", "0", "--management-port", "0");
             running.add(tracker);
             urls.add(tracker.await("tracker listening on (http\\S+)").group(1));
         }

@@ -1,7 +1,5 @@
 package dev.fileswarm.endtoend;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,9 +37,7 @@ final class Tracker implements AutoCloseable {
     }
 
     private void launch(Fileswarm launcher) {
-        List<String> command = new ArrayList<>(List.of("tracker", "--port=" + port, "--management-port", "0", limits));
-        store.ifPresent(given -> command.addAll(List.of("--mongodb", given.uri())));
-        running = launcher.start(command.toArray(String[]::new));
+        running = launcher.on(store).start("tracker", "--port=" + port, "--management-port", "0", limits);
         url = running.await("tracker listening on (http\\S+)").group(1);
     }
 

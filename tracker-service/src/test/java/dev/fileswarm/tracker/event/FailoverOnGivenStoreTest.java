@@ -45,8 +45,8 @@ class FailoverOnGivenStoreTest {
 
     private void start(String options) throws IOException {
         store.start(folder);
-        tracker = RunningTracker.start(
-                folder.resolve("tracker"), "--mongodb", store.uri() + options, "--limits", ClusterTraffic.LIMITS);
+        tracker = RunningTracker.startOn(
+                store.uri() + options, folder.resolve("tracker"), "--limits", ClusterTraffic.LIMITS);
     }
 
     @AfterEach

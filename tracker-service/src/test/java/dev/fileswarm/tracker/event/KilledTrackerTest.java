@@ -153,10 +153,8 @@ class KilledTrackerTest {
     }
 
     private RunningTracker tracker(String name, EmbeddedStore store) {
-        return RunningTracker.start(
-                folder.resolve(name),
-                "--mongodb",
-                store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=5000");
+        return RunningTracker.startOn(
+                store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=5000", folder.resolve(name));
     }
 
     private static void send(Api through, TestPeer from, String to, String text) {

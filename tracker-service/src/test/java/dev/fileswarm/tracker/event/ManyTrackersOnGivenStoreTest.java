@@ -150,12 +150,8 @@ class ManyTrackersOnGivenStoreTest {
     }
 
     private RunningTracker tracker(String name) {
-        return RunningTracker.start(
-                folder.resolve(name),
-                "--mongodb",
-                store.uriAt("127.0.0.1:" + toStore.port()),
-                "--limits",
-                ClusterTraffic.LIMITS);
+        return RunningTracker.startOn(
+                store.uriAt("127.0.0.1:" + toStore.port()), folder.resolve(name), "--limits", ClusterTraffic.LIMITS);
     }
 
     private static InetSocketAddress address(RunningTracker tracker) {

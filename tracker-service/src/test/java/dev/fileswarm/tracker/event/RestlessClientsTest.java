@@ -105,10 +105,9 @@ class RestlessClientsTest {
     }
 
     private RunningTracker tracker(String name) {
-        return RunningTracker.start(
-                folder.resolve(name),
-                "--mongodb",
+        return RunningTracker.startOn(
                 store.connectionString() + "/fileswarm?serverSelectionTimeoutMS=5000",
+                folder.resolve(name),
                 "--limits",
                 "messages-per-sender=1000000,sign-ins-per-address=100000,requests-per-address=10000000");
     }
