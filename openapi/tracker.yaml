@@ -15271,6 +15271,8 @@ components:
             is ignored.
           items:
             type: string
+            maxLength: 100
+            minLength: 0
           maxItems: 4
           minItems: 0
         localPort:
@@ -17936,10 +17938,14 @@ components:
             \ but is no subscriber of any rollout."
           items:
             $ref: "#/components/schemas/ArchiveRequest"
+          maxItems: 10000
+          minItems: 0
         items:
           type: array
           items:
             $ref: "#/components/schemas/SubscriptionRequest"
+          maxItems: 10000
+          minItems: 0
       required:
       - items
     Succession:
@@ -18013,6 +18019,8 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/SuccessionLimit"
+          maxItems: 10000
+          minItems: 0
         formerKey:
           type: string
           pattern: "^[A-Za-z0-9_-]{43}$"

@@ -20,7 +20,7 @@ record SuccessionRequest(
         @NotNull @Pattern(regexp = WritersRequest.KEY, message = WritersRequest.KEY_RULE)
         String newKey,
 
-        @NotNull List<@NotNull @Valid SuccessionLimit> artifacts,
+        @NotNull @Size(max = MAX_ARTIFACTS) List<@NotNull @Valid SuccessionLimit> artifacts,
 
         @NotNull
         @Pattern(regexp = PublishRequest.SIGNATURE, message = PublishRequest.SIGNATURE_RULE)
@@ -36,6 +36,8 @@ record SuccessionRequest(
         @Schema(description = "From the review. The request fails if the artifacts have changed since.")
         @Nullable
         String state) {
+    /** About as many as a body has room for. */
+    static final int MAX_ARTIFACTS = 10_000;
 
     SuccessionDocument toDocument(String member) {
         artifacts.forEach(limit -> ArtifactIds.requireValidName(limit.name()));

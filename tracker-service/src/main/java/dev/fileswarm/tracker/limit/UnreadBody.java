@@ -14,7 +14,9 @@ import org.apache.tomcat.util.net.ApplicationBufferHandler;
 final class UnreadBody implements ApplicationBufferHandler {
     private static final Duration SILENCE = Duration.ofSeconds(1);
     private static final long MOST_NANOS = Duration.ofSeconds(5).toNanos();
-    private static final long MOST_BYTES = 2 << 20;
+
+    /** The largest body that a route takes, since it can be refused at its first element. */
+    private static final long MOST_BYTES = 16 << 20;
 
     private ByteBuffer dropped;
 

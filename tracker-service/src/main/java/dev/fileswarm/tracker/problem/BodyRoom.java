@@ -11,7 +11,10 @@ final class BodyRoom {
     private final AtomicLong takenBytes = new AtomicLong();
 
     BodyRoom(long maxBytes) {
-        this.maxBytes = maxBytes;
+        // Parsing takes several times a body's size. The largest body must still fit.
+        long affordableBytes = Math.max(
+                BoundedBody.MAX_ANNOUNCEMENT_BYTES, Runtime.getRuntime().maxMemory() / 8);
+        this.maxBytes = Math.min(maxBytes, affordableBytes);
     }
 
     /** Throws {@code too-many} where there is not as much left; then nothing is taken. */

@@ -53,9 +53,15 @@ class StrictJson implements JsonMapperBuilderCustomizer {
 
     /** The path of the field that came again, such as {@code offers[1].name}. */
     static String duplicated(StreamReadException failure) {
+        String path =
+                failure.processor() == null ? "" : pathOf(failure.processor().streamReadContext());
+        return path.isEmpty() ? "a field" : path;
+    }
+
+    static String pathOf(TokenStreamContext at) {
         StringBuilder path = new StringBuilder();
-        if (failure.processor() != null) append(failure.processor().streamReadContext(), path);
-        return path.isEmpty() ? "a field" : path.toString();
+        append(at, path);
+        return path.toString();
     }
 
     private static void append(TokenStreamContext at, StringBuilder path) {

@@ -5,19 +5,24 @@ import dev.fileswarm.tracker.artifact.TagId;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A peer's whole set of subscriptions. */
 record SubscriptionsRequest(
-        @NotNull List<@NotNull @Valid Item> items,
+        @NotNull @Size(max = MAX_ITEMS) List<@NotNull @Valid Item> items,
 
         @Schema(
                 description =
                         "What the peer keeps copies of. An archive gets assignments, but is no subscriber of any rollout.")
         @Nullable
+        @Size(max = MAX_ITEMS)
         List<@NotNull @Valid Archive> archives) {
+    /** Ten times the usual quota. */
+    static final int MAX_ITEMS = 10_000;
+
     @Schema(name = "ArchiveRequest")
     record Archive(
             @NotNull String owner,

@@ -65,7 +65,7 @@ class ConnectivityController {
                             @Schema(
                                     description =
                                             "Your IP addresses behind NAT. Anything but a private address is ignored."))
-            List<@NotNull String> localHosts,
+            List<@NotNull @Size(max = 100) String> localHosts,
 
             @PeerPort @Schema(description = "The TCP port at those addresses (default: your listed port).") @Nullable
             Integer localPort,
