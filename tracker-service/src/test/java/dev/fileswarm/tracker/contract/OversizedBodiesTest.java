@@ -1,15 +1,15 @@
 package dev.fileswarm.tracker.contract;
 
-import dev.fileswarm.protocol.TrackerFile;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.Api;
 import dev.fileswarm.tracker.RunningTracker;
 import dev.fileswarm.tracker.TestPeer;
 import dev.fileswarm.tracker.contract.ContractCheck.Operation;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +46,8 @@ class OversizedBodiesTest {
         tracker = RunningTracker.start(process);
         contract = ContractCheck.emitted();
         ann = TestPeer.registered(tracker.api(), "ann").api();
-        operator = tracker.api().as(Files.readString(TrackerFile.OPERATOR_TOKEN.in(data)).strip());
+        operator = tracker.api()
+                .as(Files.readString(TrackerFile.OPERATOR_TOKEN.in(data)).strip());
     }
 
     @AfterAll
@@ -70,9 +71,7 @@ class OversizedBodiesTest {
         String body = "{\"announcements\":[{\"map\":\"" + "A".repeat(15_000_000) + "\"}]}";
         try (var senders = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Integer>> answers = Stream.generate(() -> CompletableFuture.supplyAsync(
-                                    () -> ann.post("/api/v1/announcements", body)
-                                            .status(),
-                                    senders))
+                            () -> ann.post("/api/v1/announcements", body).status(), senders))
                     .limit(8)
                     .toList();
             assertThat(answers).allSatisfy(answer -> assertThat(answer.join()).isIn(400, 429));

@@ -27,7 +27,6 @@ public final class LocalApi implements AutoCloseable {
             config.startup.showOldJavalinVersionWarning = false;
             config.concurrency.useVirtualThreads = true;
             config.http.compressionStrategy = CompressionStrategy.NONE;
-            config.http.maxRequestSize = StreamFormat.MAX_BYTES;
             config.routes.before(access::check);
             Routes routes = new Routes(config.routes, extensions);
             routes.serve(AgentService.class, service);

@@ -2,6 +2,7 @@ package dev.fileswarm.agent.app.localapi;
 
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -114,6 +115,7 @@ public final class LocalApiClient {
                             event -> deliver(event, call, arguments),
                             data < 0 ? null : (OutputStream) arguments[data]);
                 case "400", "404", "405" -> throw StreamFormat.otherVersion("it does not know " + call.name());
+                case "413" -> throw ErrorCode.USAGE.exception(RequestBodies.TOO_LARGE, "name fewer files at once");
                 default -> throw new IOException("the running agent refused: status " + status);
             };
         }

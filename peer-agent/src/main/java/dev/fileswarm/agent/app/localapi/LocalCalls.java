@@ -44,7 +44,7 @@ public final class LocalCalls {
 
     /** Runs a call that tells how far it is; when the asker hangs up, the call is interrupted. */
     static void answerLong(Context context, Askers askers, LongCall call) throws IOException {
-        context.bodyAsBytes(); // what is left of it would look like a hang-up
+        RequestBodies.skipRest(context); // what is left of it would look like a hang-up
         context.contentType(StreamFormat.CONTENT_TYPE);
         StreamFormat.Writer writer = writer(context);
         try (HangUpWatch watch = HangUpWatch.start(context, askers)) {
@@ -60,9 +60,9 @@ public final class LocalCalls {
     }
 
     /** What the asker wants; a body that is something else is the asker's fault. */
-    public static <T> T body(Context context, Class<T> type) {
+    public static <T> T body(Context context, Class<T> type) throws IOException {
         try {
-            T body = StreamFormat.JSON.readValue(context.bodyAsBytes(), type);
+            T body = StreamFormat.JSON.treeToValue(RequestBodies.read(context), type);
             if (body != null) return body;
         } catch (JacksonException e) {
             LOG.debug("malformed request", e);

@@ -64,13 +64,13 @@ final class ServiceRoutes {
         });
     }
 
-    private static @Nullable Object[] arguments(Call call, Context context) {
+    private static @Nullable Object[] arguments(Call call, Context context) throws IOException {
         Parameter[] parameters = call.method().getParameters();
         @Nullable Object[] arguments = new Object[parameters.length];
         List<Integer> positions = call.valuePositions();
         if (positions.isEmpty()) return arguments;
         try {
-            JsonNode body = STRICT.readTree(context.bodyAsBytes());
+            JsonNode body = RequestBodies.read(context);
             if (positions.size() > 1 && !(body.isArray() && body.size() == positions.size())) throw malformed(call);
             for (int i = 0; i < positions.size(); i++) {
                 Parameter parameter = parameters[positions.get(i)];

@@ -32,7 +32,7 @@ final class StreamFormat {
 
     static final String CONTENT_TYPE = "application/x-fileswarm-stream";
 
-    /** Of a request, and of each part of an answer. A table of a million files has as much. */
+    /** Of each part of an answer. A table of a million files has as much. */
     static final int MAX_BYTES = 1 << 28;
 
     private static final int EVENT = 1;

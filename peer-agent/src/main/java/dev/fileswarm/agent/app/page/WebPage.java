@@ -86,7 +86,7 @@ public final class WebPage implements Extension {
         new GuestLinkRoutes(agent.gateway(), gateway, guard).addTo(api);
     }
 
-    private String openSession(Context context) {
+    private String openSession(Context context) throws IOException {
         return sessions.open(LocalCalls.body(context, String.class), AccessCheck.tokenOf(context))
                 .orElseThrow(() -> new UnauthorizedResponse("this link has expired or was already used"));
     }

@@ -187,7 +187,8 @@ public final class Exchange {
 
     byte[] readBody(int maxBytes) throws Refusal, IOException {
         byte[] body = Content.Source.asInputStream(request).readNBytes(maxBytes + 1);
-        if (body.length > maxBytes) throw new Refusal(413, "the query is too large", "send several smaller ones");
+        if (body.length > maxBytes)
+            throw new Refusal(413, "the query has more than " + (maxBytes >> 10) + " KiB", "send several smaller ones");
         return body;
     }
 

@@ -195,6 +195,7 @@ public final class HubRoutes implements Route {
                     exchange,
                     200,
                     paths.stream()
+                            .distinct()
                             .flatMap(path -> listing.describe(path).stream())
                             .toList());
         }

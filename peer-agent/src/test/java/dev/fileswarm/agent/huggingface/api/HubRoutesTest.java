@@ -254,7 +254,8 @@ class HubRoutesTest {
         String api = plain + "/api/datasets/anna/posted";
 
         String found = post(
-                        api + "/paths-info/main", "paths=onnx%2Fmodel.bin&paths=none&paths=%&paths=onnx&expand=False")
+                        api + "/paths-info/main",
+                        "paths=onnx%2Fmodel.bin&paths=none&paths=%&paths=onnx&paths=onnx&expand=False")
                 .body();
 
         assertThat(new JsonMapper().readTree(found).findValuesAsString("path"))
@@ -270,7 +271,7 @@ class HubRoutesTest {
                 .mapToObj(number -> "d e/" + number + " +&%")
                 .toList();
         Path source = write(Map.of(names.getFirst(), ""));
-        for (String name : names) Files.writeString(source.resolve(name), "");
+        for (String name : names) Files.writeString(source.resolve(name), "text");
         succeed(anna, "push", source.toString(), "long");
         String url = plain + "/api/models/anna/long/tree/main/d%20e";
 

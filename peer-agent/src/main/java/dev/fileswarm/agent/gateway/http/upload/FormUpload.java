@@ -24,6 +24,9 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
     private static final int MAX_HEADER_BYTES = 8 << 10;
     private static final int MAX_PARTS = 10_000;
 
+    /** Of all file names together, which are kept for the answer. */
+    private static final int MAX_NAMES_CHARS = 2_000_000;
+
     /** What a form may be larger than its files without being refused in advance. */
     private static final long OVERHEAD_BYTES = 1 << 20;
 
@@ -45,6 +48,7 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
     private @Nullable Exception failure;
 
     private boolean isComplete;
+    private long namesChars;
 
     /** Whether the current part is a text field or a hidden file, whose content is meant to be left out. */
     private boolean isSkipped;
@@ -137,8 +141,17 @@ final class FormUpload extends MultiPart.AbstractPartsListener {
         String name = getFileName();
         isSkipped = name == null ? getName() != null && !announcesFile : name.startsWith(".") || name.contains("/.");
         if (name == null || name.isEmpty()) return;
-        if (isSkipped) lines.add("left out the hidden " + TreePaths.quote(name));
-        else attempt(() -> beginFile(name));
+        attempt(() -> {
+            String quoted = TreePaths.quote(name);
+            namesChars += quoted.length();
+            if (namesChars > MAX_NAMES_CHARS)
+                throw new Refusal(
+                        413,
+                        "the form's file names have more than " + MAX_NAMES_CHARS + " characters",
+                        "send the files in several forms");
+            if (isSkipped) lines.add("left out the hidden " + quoted);
+            else beginFile(name);
+        });
     }
 
     private void beginFile(String name) throws Refusal, IOException {
