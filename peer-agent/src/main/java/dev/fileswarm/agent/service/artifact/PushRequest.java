@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.service.artifact;
 
-import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.agent.service.review.Review;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -75,14 +74,13 @@ public record PushRequest(
         return flags.contains(flag);
     }
 
-    /** Whether the user gives up a pattern that the folder remembers. */
+    /** Whether the user gives up a pattern that the folder remembers. That takes the pattern itself: the word for a kind of finding drops none. */
     public boolean dropsPattern(String pattern) {
         return dropsPattern(allowed, pattern);
     }
 
     public static boolean dropsPattern(List<String> allowed, String pattern) {
-        return allowed.contains(Finding.Kind.EXCLUDED.word())
-                || allowed.stream().anyMatch(word -> bare(word).equals(bare(pattern)));
+        return allowed.stream().anyMatch(word -> bare(word).equals(bare(pattern)));
     }
 
     private static String bare(String pattern) {
