@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service;
 
+import java.util.UUID;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -110,8 +111,23 @@ public record PrivateOffers(AgentService agent) {
             throws AgentException, IOException, InterruptedException {
         List<String> self = List.of(agent.status().name());
         Path real = Files.isDirectory(path) ? RealPaths.of(path) : requireFile(path, self);
-        if (!isSharedForLinks(real)) review(List.of(real), allowed);
+        if (!isSharedForLinks(real)) reviewForLinks(real, self, allowed);
         push(real, findOrCreateArtifact(real, self), allowed, listener);
+    }
+
+    /** Only a preview knows what other pushes have left out. It hashes the files, so it runs only if there are such pushes. */
+    private void reviewForLinks(Path real, List<String> readers, List<String> allowed)
+            throws AgentException, IOException, InterruptedException {
+        if (agent.trees().folders().stream().noneMatch(folder -> folder.isPushedAround(real))) {
+            review(List.of(real), allowed);
+            return;
+        }
+
+        PushRequest request = PushRequest.of(real, PushTarget.parse(UUID.randomUUID().toString()))
+                .readers(readers)
+                .allowed(allowed)
+                .build();
+        Review.enforce("shared", agent.trees().previewPush(request, _ -> {}, _ -> {}).findings());
     }
 
     public boolean isSharedForLinks(Path path) throws AgentException, IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.service.artifact;
 
+import java.nio.file.Path;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
 import java.util.List;
@@ -26,5 +27,11 @@ public record FolderStatus(
         public boolean coversFolder() {
             return include.isEmpty() && exclude.isEmpty();
         }
+    }
+
+    /** Whether this folder has been pushed, and lies at, above or below a real path. Its rules then matter to a push of that path. */
+    public boolean isPushedAround(Path other) {
+        Path own = Path.of(path);
+        return lastPush != null && (own.startsWith(other) || other.startsWith(own));
     }
 }

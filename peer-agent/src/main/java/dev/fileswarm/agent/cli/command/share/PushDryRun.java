@@ -92,7 +92,7 @@ record PushDryRun(Invocation invocation, PushRequest request) {
         return new Reference(owner, target.name(), target.tag());
     }
 
-    /** The agent hashes the changed files, so it is asked only if it has a record of the path, or private files to compare them with. */
+    /** The agent hashes the changed files, so it is asked only if it has a record of the path or of a folder around it, or private files to compare them with. */
     private Optional<PushPreview> askAgent() throws IOException, AgentException, InterruptedException {
         if (request.has(Flag.IF_CURRENT))
             return preview(invocation.agent().start(new LimitOptions()).trees());
@@ -102,7 +102,9 @@ record PushDryRun(Invocation invocation, PushRequest request) {
     private Optional<PushPreview> previewIfRecorded(TreesService trees)
             throws IOException, AgentException, InterruptedException {
         try {
+            Path real = RealPaths.ofOrSame(Path.of(request.path()));
             boolean hasRecord = !trees.foldersAt(request.path()).isEmpty()
+                    || trees.folders().stream().anyMatch(folder -> folder.isPushedAround(real))
                     || !trees.privateArtifactsAt(request.path()).isEmpty()
                     || StoredTrees.list(invocation.home().file(HomeFile.STORE)).stream()
                             .anyMatch(copy -> copy.scope().isPrivate());
