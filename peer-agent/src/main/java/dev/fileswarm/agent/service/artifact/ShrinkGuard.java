@@ -85,10 +85,10 @@ public final class ShrinkGuard {
                     emptiness + "; pushing it would delete the contents of " + former + " ("
                             + Count.of(current.files(), "file") + ") on every receiver",
                     check);
-        } else if (!mayShrink
-                && (current.files() - scan.fileCount() >= MIN_LOST_FILES
-                        || current.size() - scan.totalFileBytes() >= MIN_LOST_BYTES)) {
-            compare(scan, current.files(), current.size(), former)
+        } else if (!mayShrink) {
+            boolean losesBytes = current.size() - scan.totalFileBytes() >= MIN_LOST_BYTES;
+            if (!losesBytes && current.files() - scan.fileCount() < MIN_LOST_FILES) return;
+            compare(scan, current.files(), losesBytes ? current.size() : 0, former)
                     .ifPresent(text -> review.add(Kind.DELETION, text, check));
         }
     }

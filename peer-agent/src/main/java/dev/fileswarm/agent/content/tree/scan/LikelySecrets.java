@@ -80,6 +80,9 @@ public final class LikelySecrets {
     /** The same, if the root's own mode is no choice, like that of a home directory. It counts once an entry is seen that others may read. */
     private PathSample restrictedInOpenRoot = PathSample.NONE;
 
+    /** The start of an offer's paths, which are absolute. The folders above what is offered say nothing about it. */
+    private String offeredFolder = "";
+
     private boolean hasOpenEntry;
     private int probedFiles;
 
@@ -109,6 +112,7 @@ public final class LikelySecrets {
     /** Examines the files of an offer, and the folders between them and the path that the user has named. */
     public void examine(Path named, List<Path> files) {
         Path root = RealPaths.ofOrSame(named);
+        offeredFolder = root + root.getFileSystem().getSeparator();
         if (!Files.isDirectory(named)) expectOpenFile();
         Set<Path> seen = new HashSet<>();
         for (Path file : files) {
@@ -177,9 +181,11 @@ public final class LikelySecrets {
                 : Verdict.CREDENTIAL;
     }
 
-    /** The folders above an offered file say nothing about it. */
-    private static boolean isTestData(String path) {
-        return !PathNames.current().isAbsolute(path) && TEST_DATA.matcher(path).find();
+    private boolean isTestData(String path) {
+        return path.startsWith(offeredFolder)
+                && TEST_DATA
+                        .matcher(PathNames.current().withSlashes(path.substring(offeredFolder.length())))
+                        .find();
     }
 
     private static boolean endsWithAny(String text, List<String> suffixes) {

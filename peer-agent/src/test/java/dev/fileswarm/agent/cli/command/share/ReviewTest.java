@@ -15,7 +15,7 @@ class ReviewTest extends TwoWritersFixture {
     private static final String KEY = "-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl\n";
 
     private String files() {
-        return anna.run("ls", artifact, "-r").out();
+        return anna.run("ls", artifact).out();
     }
 
     @Test
@@ -38,6 +38,9 @@ class ReviewTest extends TwoWritersFixture {
 
         assertThat(failed(anna.run("push", annas.toString(), "other" + count))).contains("patients/list");
         assertThat(failed(anna.run("push", folder.toString(), "above" + count))).contains("annas/patients/list");
+        assertThat(failed(anna.run("push", folder.toString(), "above" + count, "--dry-run"))).contains("annas/patients/list");
+        assertThat(failed(anna.run("link", folder.toString(), "--share", "--start-gateway"))).contains("annas/patients/list");
+        assertThat(anna.run("readers", folder.getFileName().toString()).status()).isNotZero();
         assertThat(failed(anna.run("offer", annas.toString()))).contains("patients/list");
         assertThat(failed(anna.run("sync", annas.toString(), "synced" + count))).contains("patients/list");
 
@@ -45,6 +48,17 @@ class ReviewTest extends TwoWritersFixture {
         long before = latest();
         assertThat(failed(push(anna, annas))).contains("--allow cohort/list").doesNotContain("step/state");
         assertThat(latest()).isEqualTo(before);
+    }
+
+    @Test
+    void allowing_what_was_found_drops_no_pattern() throws Exception {
+        shell("cd annas; mkdir patients staff; echo names > patients/list; echo wages > staff/pay");
+        ok(push(anna, annas, "--exclude", "patients/", "--exclude", "staff/"));
+        shell("mv annas/patients annas/cohort");
+
+        ok(push(anna, annas, "--allow", "excluded"));
+
+        assertThat(files()).contains("cohort/list").doesNotContain("staff");
     }
 
     @Test
@@ -69,6 +83,9 @@ class ReviewTest extends TwoWritersFixture {
         Files.writeString(annas.resolve("test/server.key"), KEY);
         shell("cd annas; echo A= > .env.example; echo weights > last.pt; chmod 600 last.pt");
         ok(push(anna, annas));
+
+        assertThat(failed(anna.run("offer", annas.resolve("test/server.key").toString()))).contains("likely secrets");
+        ok(anna.run("offer", annas.toString()));
 
         shell("cp -r annas closed; chmod -R go-rwx closed");
         ok(anna.run("push", folder.resolve("closed").toString(), "closed" + count));
