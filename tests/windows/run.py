@@ -291,7 +291,7 @@ class WindowsTest(unittest.TestCase):
         self.ben.run("push", source, "japan", "--readers", "ann")
         self.anna.run("get", "benno/japan", "-o", self.linux / "japan")
         self.assertEqual({".fileswarmignore", deep, "large.bin", "sub/b.txt"}, set(contents(self.linux / "japan")))
-        self.assertIn("of the private benno/japan", self.ben.run("offer", source / "sub/b.txt"))
+        self.assertIn("of the private benno/japan", self.ben.run("offer", source / "sub/b.txt", status=1))
         self.assertIn("latest", self.ben.run("versions", source))
         self.assertIn("is a local path", self.ben.run("writers", source, status=2))
         self.assertIn('link "' + on_windows(WORK / "src/a b"), self.link_to_unpushed())

@@ -5,7 +5,7 @@ import json
 import tempfile
 
 from cluster import Json, expect, is_ready, manifest, run, wait_for
-from installation import AGENTS, CHART, EXAMPLES, PUSH, WAIT, Installation, guide_block, rows
+from installation import AGENTS, CHART, EXAMPLES, PUBLISHER, PUSH, WAIT, Installation, guide_block, rows
 from serving import add_to_service, remove_from_service, steady_client
 
 
@@ -105,7 +105,8 @@ def lost_volume(test: Installation) -> None:
 
     good, pods = test.version, test.create_pods("orphaned").values()
     test.expect_serving(good, *pods)
-    test.fileswarm("push", "/data/model", "team/private", "--snapshot", "--readers=@auditors")
+    test.system.exec(PUBLISHER, "sh", "-c", "mkdir -p /data/audit && echo findings > /data/audit/report")
+    test.fileswarm("push", "/data/audit", "team/private", "--snapshot", "--readers=@auditors")
     test.upgrade(tracker={"backup": {"enabled": True, "size": "2Gi", "storageClass": f"{test.name}-backups"}})
     await_log("Backed up to")
     before = conditions(test), set(test.system.pods(AGENTS))

@@ -408,7 +408,7 @@ class PageTest {
         checkLook("agent-watch");
         browser.click(".notice button", "Review");
         browser.await("dialog [role=alert]", ".env");
-        browser.click("dialog button", "Push");
+        browser.click("dialog button", "Push anyway");
         browser.confirm("Done");
         browser.await(ROW, "Up to date");
         assertThat(pete.run("status").err()).contains("at v3");

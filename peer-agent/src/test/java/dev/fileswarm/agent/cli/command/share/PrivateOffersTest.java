@@ -76,17 +76,19 @@ class PrivateOffersTest {
 
     @Test
     void a_refused_push_leaves_the_readers_as_they_were() throws IOException {
-        write("study/.env", "PASSWORD=x");
+        write("study/notes", "public");
         succeed(anna, "push", "study");
+        write("study/.env", "PASSWORD=x");
 
-        assertThat(anna.run("push", "study", "--strict", "--readers", "ben").err())
+        assertThat(anna.run("push", "study", "--readers", "ben").err())
                 .contains("nothing was pushed");
         assertThat(anna.run("readers", "study").out()).doesNotContain("ben");
 
-        var allowed = anna.run("push", "study", "--readers", "ben");
+        var allowed = anna.run("push", "study", "--readers", "ben", "--allow", ".env");
         assertThat(allowed.out()).contains("and ben can read it");
         assertThat(allowed.err()).contains("earlier versions were public");
-        assertThat(anna.run("push", "study", "--strict", "--readers", "carl").err())
+        write("study/.netrc", "password x");
+        assertThat(anna.run("push", "study", "--readers", "carl").err())
                 .contains("nothing was pushed");
         assertThat(anna.run("readers", "study").out()).contains("ben").doesNotContain("carl");
     }

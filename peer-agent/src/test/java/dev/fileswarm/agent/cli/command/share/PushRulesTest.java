@@ -43,14 +43,15 @@ class PushRulesTest extends TwoWritersFixture {
                 "mv test/pay train",
                 "echo '!pay' > test/.fileswarmignore"
             })
-    void what_was_left_out_is_named_before_it_is_published(String change) throws Exception {
+    void what_was_left_out_is_published_only_once_it_is_allowed(String change) throws Exception {
         shell("cd annas; echo /test/pay > .fileswarmignore; echo figures > test/pay");
         ok(push(anna, annas));
         shell("cd annas; " + change);
 
-        assertThat(failed(push(annaTyping("n"), annas))).contains("/pay\"", "Push anyway?");
-        assertThat(ok(push(anna, annas, "--dry-run"))).contains("warning", "/pay\"");
-        assertThat(ok(push(anna, annas, "--strict"))).contains("warning", "/pay\"");
+        assertThat(failed(push(annaTyping("n"), annas))).contains("/pay", "Push anyway?");
+        assertThat(failed(push(anna, annas, "--dry-run"))).contains("nothing was pushed", "/pay");
+        assertThat(failed(push(anna, annas))).containsPattern("--allow \\w+/pay");
+        ok(push(anna, annas, "--allow", "excluded"));
         assertThat(ok(push(anna, annas))).doesNotContain("warning");
     }
 
@@ -61,8 +62,8 @@ class PushRulesTest extends TwoWritersFixture {
         ok(push(anna, annas, "--exclude", "test/a"));
         shell("mv away annas/back");
 
-        assertThat(ok(push(anna, annas, "--exclude", "test/a")))
-                .contains("\"back/a\"")
+        assertThat(failed(push(anna, annas, "--exclude", "test/a")))
+                .contains("--allow back/a")
                 .doesNotContain("back/b");
     }
 
@@ -115,7 +116,7 @@ class PushRulesTest extends TwoWritersFixture {
             shell("cat in/current/list > annas/copy");
         }
 
-        assertThat(ok(push(anna, annas))).contains("private " + secret, "\"copy\"");
+        assertThat(failed(push(anna, annas))).contains("private " + secret, "--allow copy");
     }
 
     @Test
@@ -177,7 +178,7 @@ class PushRulesTest extends TwoWritersFixture {
         assertThat(folder.resolve("x")).hasContent("decomposed");
 
         Files.writeString(Files.createDirectory(annas.resolve(composed)).resolve("x"), "composed");
-        ok(push(anna, annas));
+        ok(push(anna, annas, "--allow", "collision"));
         assertThat(ben.run("get", artifact + "/" + composed + "/x", "-o", "-").out())
                 .isEqualTo("composed");
         assertThat(push(anna, annas, "--exclude", composed, "--exclude", "!" + decomposed, "--dry-run")

@@ -27,7 +27,7 @@ class RestoredModesTest extends TwoWritersFixture {
         shell("""
         cd annas; mkdir -p vault/in void; for name in key run frozen vault/in/memo; do echo $name > $name; done
         chmod 600 key; chmod 700 run vault; chmod 444 frozen; chmod 750 void""");
-        ok(push(anna, annas));
+        ok(push(anna, annas, "--allow", "restricted"));
     }
 
     /** Also makes v3, which lacks them. */
@@ -99,7 +99,7 @@ class RestoredModesTest extends TwoWritersFixture {
     void over_an_existing_file_the_stricter_mode_counts() throws Exception {
         pushRestrictedFiles();
         shell("cd annas; echo other | tee key run plan; chmod 644 key run; chmod 600 plan");
-        ok(push(anna, annas));
+        ok(push(anna, annas, "--allow", "plan"));
         shell("cd annas; echo mine > key; chmod 640 key");
 
         restore(anna, "v2/key", annas.resolve("key"), "--keep-both");

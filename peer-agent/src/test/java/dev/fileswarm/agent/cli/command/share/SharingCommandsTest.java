@@ -233,11 +233,11 @@ class SharingCommandsTest {
     }
 
     @Test
-    void offer_warns_of_an_unfinished_file() throws IOException {
+    void offer_refuses_an_unfinished_file() throws IOException {
         String path = file("copy.iso", "half");
 
         try (PausedWriter _ = new PausedWriter(Path.of(path))) {
-            assertThat(anna.run("offer", path).err()).contains("look incomplete", "copy.iso");
+            assertThat(anna.run("offer", path).err()).contains("nothing was offered", "look incomplete", "copy.iso");
         }
         assertThat(anna.run("offer", path).err()).doesNotContain("incomplete");
     }

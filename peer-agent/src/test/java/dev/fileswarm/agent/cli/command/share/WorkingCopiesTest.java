@@ -236,7 +236,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
         Path parts = folder.resolve("parts");
         for (String part : List.of("train/", "test/")) ok(get(ben, parts, "--include", part));
         for (String name : List.of("test/a", "train/c", "notes", "plan")) Files.delete(annas.resolve(name));
-        ok(push(anna, annas));
+        ok(push(anna, annas, "--allow", "deletion"));
 
         for (String part : List.of("train/", "test/")) ok(get(ben, parts, "--include", part));
 
@@ -261,7 +261,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
     }
 
     @Test
-    void private_files_become_public_only_under_a_name() throws IOException {
+    void private_files_become_public_only_if_that_is_allowed() throws IOException {
         String cohort = "anna/cohort" + count;
         Path study = new TestTree()
                 .folder("patients")
@@ -277,7 +277,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
         ok(anna.run("withdraw", cohort));
 
         assertThat(failed(anna.run("push", patients.toString())))
-                .contains("patients " + cohort + " --exclude flyer", "patients patients");
+                .contains("patients " + cohort + " --exclude flyer", "--allow private");
         for (Path path : List.of(study, patients.resolve("scans"), copied))
             assertThat(failed(anna.run("push", path.toString(), "--json"))).contains("private-files", cohort);
         assertThat(failed(ben.run("push", folder.resolve("received").toString())))
@@ -286,8 +286,8 @@ class WorkingCopiesTest extends TwoWritersFixture {
 
         assertThat(failed(annaTyping("n").run("push", patients.toString(), "open")))
                 .contains("private " + cohort, "Push anyway?");
-        assertThat(ok(anna.run("push", patients.toString(), "open", "--strict")))
-                .contains("warning", "private " + cohort);
+        assertThat(failed(anna.run("push", patients.toString(), "open"))).contains("private " + cohort);
+        ok(anna.run("push", patients.toString(), "open", "--allow", "private", "--exclude", "flyer"));
         assertThat(ok(anna.run("push", patients.toString(), "open"))).doesNotContain("warning");
     }
 
@@ -304,8 +304,9 @@ class WorkingCopiesTest extends TwoWritersFixture {
         Files.move(staff, annas.resolve("staff"));
 
         assertThat(failed(annaTyping("n").run("push", copied.toString())))
-                .contains("private anna/payroll", "\"salaries\"");
-        assertThat(ok(push(anna, annas))).contains("warning", "private anna/payroll", "\"staff/salaries\"");
+                .contains("private anna/payroll: salaries");
+        assertThat(failed(push(anna, annas))).contains("private anna/payroll", "--allow staff/salaries");
+        ok(push(anna, annas, "--allow", "staff/salaries"));
         assertThat(ok(push(anna, annas))).doesNotContain("warning");
     }
 
@@ -328,7 +329,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
     @Test
     void a_folder_is_private_as_soon_as_its_artifact_has_readers() throws IOException {
         Path other = new TestTree().file("text", "other").writeFolder(folder.resolve("other"));
-        ok(push(anna, other, "--readers", "ben"));
+        ok(push(anna, other, "--readers", "ben", "--allow", "deletion"));
 
         assertThat(failed(anna.run("push", annas.toString()))).contains("private " + artifact);
     }
@@ -344,12 +345,12 @@ class WorkingCopiesTest extends TwoWritersFixture {
     }
 
     @Test
-    void a_forgotten_exclusion_is_named() throws IOException {
+    void a_forgotten_exclusion_still_applies() {
         ok(push(anna, annas, "--exclude", "test"));
 
-        assertThat(failed(push(annaTyping("n"), annas))).contains("--exclude test", "\"test/a\", \"test/b\"");
+        assertThat(ok(push(anna, annas))).contains("as in the last push: --exclude test");
         assertThat(ok(push(anna, annas, "--exclude", "/test/"))).doesNotContain("warning");
-        assertThat(ok(push(anna, annas, "--strict"))).contains("warning", "\"test/a\"");
+        assertThat(anna.run("ls", artifact).out()).contains("train/c").doesNotContain("test/a");
     }
 
     @Test
