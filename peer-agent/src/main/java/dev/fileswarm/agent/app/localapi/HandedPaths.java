@@ -65,6 +65,7 @@ record HandedPaths(
         if (request instanceof FetchRequest) return AgentsOwn.FOLDER;
         boolean isAccepted = request instanceof GatewayService.Options
                 || call.name().equals("SubscriptionsService.subscribe")
+                || call.name().equals("SubscriptionsService.versionsToKeep")
                 || call.name().equals("TreesService.foldersAt");
         return isAccepted ? AgentsOwn.ANY : AgentsOwn.NONE;
     }
