@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.service;
 
-import java.util.UUID;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -33,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -123,11 +123,13 @@ public record PrivateOffers(AgentService agent) {
             return;
         }
 
-        PushRequest request = PushRequest.of(real, PushTarget.parse(UUID.randomUUID().toString()))
+        PushRequest request = PushRequest.of(
+                        real, PushTarget.parse(UUID.randomUUID().toString()))
                 .readers(readers)
                 .allowed(allowed)
                 .build();
-        Review.enforce("shared", agent.trees().previewPush(request, _ -> {}, _ -> {}).findings());
+        Review.enforce(
+                "shared", agent.trees().previewPush(request, _ -> {}, _ -> {}).findings());
     }
 
     public boolean isSharedForLinks(Path path) throws AgentException, IOException, InterruptedException {

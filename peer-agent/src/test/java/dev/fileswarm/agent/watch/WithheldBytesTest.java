@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /**
- * Anna rearranges a public folder at random. The model knows the bytes that a push has left out, or that are private. A push warns, and a
+ * Anna rearranges a public folder at random. The model knows the bytes that a push has left out, or that are private. A push is refused, and a
  * watch holds, exactly if it would publish some of those.
  */
 @Timeout(120)

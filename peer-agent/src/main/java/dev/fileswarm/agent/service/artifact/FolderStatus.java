@@ -1,8 +1,8 @@
 package dev.fileswarm.agent.service.artifact;
 
-import java.nio.file.Path;
 import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactId;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -70,9 +70,11 @@ public final class TreeAgents implements AutoCloseable {
         running.remove(name).close();
     }
 
-    /** Pushes as anna, and waits until the tracker knows that she holds it. */
+    /** Pushes as anna, however much the version has lost, and waits until the tracker knows that she holds it. */
     public PushReport push(Path source, String name) throws Exception {
-        return push(PushRequest.of(source, PushTarget.parse(name)).build());
+        return push(PushRequest.of(source, PushTarget.parse(name))
+                .allowed(List.of("deletion"))
+                .build());
     }
 
     public PushReport push(PushRequest request) throws Exception {

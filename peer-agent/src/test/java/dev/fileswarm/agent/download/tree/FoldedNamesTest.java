@@ -8,6 +8,8 @@ import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.content.store.FuseVolume;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.download.FetchTarget;
 import java.io.IOException;
@@ -62,7 +64,10 @@ class FoldedNamesTest {
     }
 
     private void update(UnaryOperator<FetchTarget> options) throws Exception {
-        ArtifactVersion version = agents.push(annas, "paper").version();
+        ArtifactVersion version = agents.push(PushRequest.of(annas, PushTarget.parse("paper"))
+                        .allowed(List.of("collision"))
+                        .build())
+                .version();
         FetchRequest.Tree plain = TreeAgents.request(version, bens);
         agents.agent("ben")
                 .fetch(

@@ -80,16 +80,14 @@ class PrivateOffersTest {
         succeed(anna, "push", "study");
         write("study/.env", "PASSWORD=x");
 
-        assertThat(anna.run("push", "study", "--readers", "ben").err())
-                .contains("nothing was pushed");
+        assertThat(anna.run("push", "study", "--readers", "ben").err()).contains("nothing was pushed");
         assertThat(anna.run("readers", "study").out()).doesNotContain("ben");
 
         var allowed = anna.run("push", "study", "--readers", "ben", "--allow", ".env");
         assertThat(allowed.out()).contains("and ben can read it");
         assertThat(allowed.err()).contains("earlier versions were public");
         write("study/.netrc", "password x");
-        assertThat(anna.run("push", "study", "--readers", "carl").err())
-                .contains("nothing was pushed");
+        assertThat(anna.run("push", "study", "--readers", "carl").err()).contains("nothing was pushed");
         assertThat(anna.run("readers", "study").out()).contains("ben").doesNotContain("carl");
     }
 

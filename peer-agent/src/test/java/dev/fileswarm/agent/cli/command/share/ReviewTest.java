@@ -38,9 +38,12 @@ class ReviewTest extends TwoWritersFixture {
 
         assertThat(failed(anna.run("push", annas.toString(), "other" + count))).contains("patients/list");
         assertThat(failed(anna.run("push", folder.toString(), "above" + count))).contains("annas/patients/list");
-        assertThat(failed(anna.run("push", folder.toString(), "above" + count, "--dry-run"))).contains("annas/patients/list");
-        assertThat(failed(anna.run("link", folder.toString(), "--share", "--start-gateway"))).contains("annas/patients/list");
-        assertThat(anna.run("readers", folder.getFileName().toString()).status()).isNotZero();
+        assertThat(failed(anna.run("push", folder.toString(), "above" + count, "--dry-run")))
+                .contains("annas/patients/list");
+        assertThat(failed(anna.run("link", folder.toString(), "--share", "--start-gateway")))
+                .contains("annas/patients/list");
+        assertThat(anna.run("readers", folder.getFileName().toString()).status())
+                .isNotZero();
         assertThat(failed(anna.run("offer", annas.toString()))).contains("patients/list");
         assertThat(failed(anna.run("sync", annas.toString(), "synced" + count))).contains("patients/list");
 
@@ -84,7 +87,8 @@ class ReviewTest extends TwoWritersFixture {
         shell("cd annas; echo A= > .env.example; echo weights > last.pt; chmod 600 last.pt");
         ok(push(anna, annas));
 
-        assertThat(failed(anna.run("offer", annas.resolve("test/server.key").toString()))).contains("likely secrets");
+        assertThat(failed(anna.run("offer", annas.resolve("test/server.key").toString())))
+                .contains("likely secrets");
         ok(anna.run("offer", annas.toString()));
 
         shell("cp -r annas closed; chmod -R go-rwx closed");

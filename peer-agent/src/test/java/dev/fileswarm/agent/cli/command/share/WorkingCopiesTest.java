@@ -303,8 +303,7 @@ class WorkingCopiesTest extends TwoWritersFixture {
         assertThat(ok(push(anna, annas))).doesNotContain("warning");
         Files.move(staff, annas.resolve("staff"));
 
-        assertThat(failed(annaTyping("n").run("push", copied.toString())))
-                .contains("private anna/payroll: salaries");
+        assertThat(failed(annaTyping("n").run("push", copied.toString()))).contains("private anna/payroll: salaries");
         assertThat(failed(push(anna, annas))).contains("private anna/payroll", "--allow staff/salaries");
         ok(push(anna, annas, "--allow", "staff/salaries"));
         assertThat(ok(push(anna, annas))).doesNotContain("warning");
