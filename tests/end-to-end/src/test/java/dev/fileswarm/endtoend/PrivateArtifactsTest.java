@@ -363,7 +363,7 @@ class PrivateArtifactsTest {
         String source = cluster.source("bait", "v2");
         attacker.run("push", source, "same-tree", "--readers", "reader").expect(0);
         Files.writeString(Path.of(source, "zero-length"), "");
-        attacker.run("push", source, "same-file").expect(0);
+        attacker.run("push", source, "same-file", "--allow", "private").expect(0);
         Files.delete(Path.of(source, "weights"));
 
         for (String bait : List.of("attacker/same-tree", "attacker/same-file")) {
