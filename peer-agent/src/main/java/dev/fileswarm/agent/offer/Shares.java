@@ -151,6 +151,12 @@ public final class Shares implements AutoCloseable {
                         .toList();
     }
 
+    /** The files that {@link #withdraw} would end. */
+    public List<Share> namedBy(List<String> words) throws AgentException {
+        return new OfferWords(sharedFiles.listWithAway())
+                .find(words).stream().map(Shares::share).toList();
+    }
+
     /** Whether a word of {@link #withdraw} means an offer. */
     public boolean has(String word) {
         return !new OfferWords(sharedFiles.listWithAway())

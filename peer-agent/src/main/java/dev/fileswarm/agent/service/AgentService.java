@@ -5,6 +5,7 @@ import dev.fileswarm.agent.service.download.FetchRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.SeedListener;
+import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
@@ -29,8 +30,11 @@ public interface AgentService {
     /** Offers the files of a request that watches its folder, and those that come to it, until the caller is interrupted or the agent stops. */
     void seed(OfferRequest request, SeedListener listener) throws AgentException, IOException, InterruptedException;
 
-    /** Ends offers; files are named as they are offered, by path, or by content id. */
+    /** Ends offers, and the guests' links to them; files are named as they are offered, by path, or by content id. */
     List<Share> withdraw(List<String> files) throws AgentException, IOException;
+
+    /** The links that {@link #withdraw} would revoke. */
+    List<GuestLink> linksEndingWith(List<String> files) throws AgentException, IOException;
 
     /**
      * Fetches a content, or some of its chunks, into a folder.

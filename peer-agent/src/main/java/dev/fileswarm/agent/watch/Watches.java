@@ -335,6 +335,15 @@ public final class Watches implements AutoCloseable {
         return loops.values().stream().anyMatch(loop -> loop.record().isNamedBy(word));
     }
 
+    /** The last versions of the watches that {@link #withdraw} would end. */
+    public List<Share> namedBy(List<String> words) {
+        return loops.values().stream()
+                .map(WatchLoop::record)
+                .filter(record -> words.stream().anyMatch(record::isNamedBy))
+                .map(WatchRecord::toShare)
+                .toList();
+    }
+
     /** Ends the watches that the words of {@code withdraw} name, and the serving of their folders. Returns their last versions. */
     public synchronized List<Share> withdraw(List<String> words) throws IOException {
         List<Share> ended = new ArrayList<>();

@@ -105,6 +105,7 @@ class PageTest {
 
             pushUnderFolderName();
             updateUnservedFolder();
+            stopSharingLinkedFile();
             chooseSnapshots();
             removeArtifact();
             showVersionWithoutCopy();
@@ -174,6 +175,24 @@ class PageTest {
         browser.await(ROW, MEETING);
         assertThat(pete.run("versions", "data").status()).isNotZero();
         assertThat(folder.resolve("files/data/table.csv")).exists();
+    }
+
+    private void stopSharingLinkedFile() throws IOException {
+        Path slip = network.file("slip.txt", 100, 12);
+        URI link = URI.create(pete.run("link", slip.toString(), "--share", "--start-gateway")
+                .expect(0)
+                .out()
+                .strip()
+                .replaceFirst("//[^/]+:", "//127.0.0.1:"));
+        assertThat(link.toURL().openStream()).hasBinaryContent(Files.readAllBytes(slip));
+        browser.click("nav a", "Sharing");
+        browser.click("button[aria-label='Stop sharing pete/slip.txt:v1']");
+        browser.await("dialog", "1 link for guests will stop working");
+        assertThat(browser.texts("dialog li")).containsExactly("pete/slip.txt:v1/slip.txt");
+        checkLook("agent-stop-linked");
+        browser.confirm("Stop sharing");
+        browser.awaitGone(ROW, "pete/slip.txt");
+        assertThatThrownBy(() -> link.toURL().openStream()).hasMessageContaining("403");
     }
 
     private void showVersionWithoutCopy() throws IOException {

@@ -61,6 +61,7 @@ import dev.fileswarm.agent.service.error.TrackerProblems;
 import dev.fileswarm.agent.service.event.AgentEvent;
 import dev.fileswarm.agent.service.event.AgentListener;
 import dev.fileswarm.agent.service.event.SeedListener;
+import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.offer.Share;
@@ -348,9 +349,12 @@ public final class Agent implements AgentService, AutoCloseable {
 
     @Override
     public List<Share> withdraw(List<String> files) throws AgentException, IOException {
-        List<Share> withdrawn = held.withdraw(files, watches());
-        services.gateways().unpin(files, withdrawn);
-        return withdrawn;
+        return held.withdraw(files, watches(), services.gateways().linkStore());
+    }
+
+    @Override
+    public List<GuestLink> linksEndingWith(List<String> files) throws AgentException {
+        return services.gateways().linkStore().describeLive(held.preview(files, watches())::ends);
     }
 
     @Override

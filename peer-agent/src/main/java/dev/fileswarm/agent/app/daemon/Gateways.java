@@ -40,7 +40,6 @@ import dev.fileswarm.agent.service.gateway.GatewayUsage;
 import dev.fileswarm.agent.service.gateway.GuestLink;
 import dev.fileswarm.agent.service.gateway.GuestLinkRequest;
 import dev.fileswarm.agent.service.gateway.NewGuestLink;
-import dev.fileswarm.agent.service.offer.Share;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.ListingClient;
 import dev.fileswarm.agent.tracker.TrackerClient;
@@ -268,14 +267,8 @@ public final class Gateways implements GatewayService, AutoCloseable {
                                 .command("shares")));
     }
 
-    /** Frees the files that links have pinned in what was withdrawn: in a version that a word names, and else in all of its artifact. */
-    void unpin(List<String> words, List<Share> withdrawn) throws IOException {
-        List<String> names = withdrawn.stream().map(Share::name).toList();
-        parts.links()
-                .unpin(version -> names.stream()
-                        .anyMatch(name -> name.equals(version.reference().toString())
-                                || (name.startsWith(version.artifact() + ":")
-                                        && words.stream().noneMatch(name::endsWith))));
+    GuestLinkStore linkStore() {
+        return parts.links();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.folder.served.NamedTrees;
 import dev.fileswarm.agent.folder.served.ServedCopyChecks;
 import dev.fileswarm.agent.folder.served.SharedTrees;
 import dev.fileswarm.agent.folder.served.WriterCleanup;
+import dev.fileswarm.agent.history.link.GuestLinkStore;
 import dev.fileswarm.agent.offer.Shares;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -16,10 +17,12 @@ import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.serve.SharedFiles;
 import dev.fileswarm.agent.watch.Watches;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The library, and the owners of the holds that outlast a restart: files and trees. */
@@ -41,24 +44,56 @@ record HeldContent(
         return files.countOffers() + trees.pushed().size();
     }
 
-    /** A name or id that means both an offer and a tree means the offer; a path means everything below it. */
-    List<Share> withdraw(List<String> words, Watches watches) throws AgentException, IOException {
+    /** Changes nothing, and fails where {@link #withdraw} would. */
+    Withdrawal preview(List<String> words, Watches watches) throws AgentException {
+        List<String> ofTrees = ofTrees(words, watches);
+        List<Share> offers = shares.namedBy(ofOffers(words, watches));
+        List<Share> watched = watches.namedBy(ofTrees);
         NamedTrees named = new NamedTrees(trees);
-        Predicate<String> isTree = word -> watches.has(word) || named.has(word);
-        List<String> ofOffers = words.stream()
-                .filter(word -> !isTree.test(word) || shares.has(word))
-                .toList();
-        List<String> ofTrees = words.stream()
-                .filter(word -> PathNames.current().isAbsolute(word) || (isTree.test(word) && !shares.has(word)))
-                .toList();
-        List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers));
+        NamedTrees.Split copies = named.split(ofTrees, watched);
+        List<Share> versions =
+                Stream.concat(watched.stream(), copies.withdrawn().stream()).toList();
+        if (offers.isEmpty() && versions.isEmpty()) named.requireNoSnapshot(ofTrees);
+        Set<Share> gone = Set.copyOf(offers);
+        return new Withdrawal(
+                words.stream()
+                        .filter(PathNames.current()::isAbsolute)
+                        .map(Path::of)
+                        .toList(),
+                offers,
+                shares.list().stream().filter(offer -> !gone.contains(offer)).toList(),
+                versions,
+                copies.kept());
+    }
+
+    /** The links go first, so that a command which a crash has cut short can be repeated. */
+    List<Share> withdraw(List<String> words, Watches watches, GuestLinkStore links) throws AgentException, IOException {
+        links.revoke(preview(words, watches)::ends);
+        List<String> ofTrees = ofTrees(words, watches);
+        List<Share> withdrawn = new ArrayList<>(shares.withdraw(ofOffers(words, watches)));
         List<Share> unwatched = watches.withdraw(ofTrees);
         withdrawn.addAll(unwatched);
-        named.withdraw(ofTrees).stream()
-                .filter(share -> !unwatched.contains(share))
-                .forEach(withdrawn::add);
-        if (withdrawn.isEmpty()) named.requireNoSnapshot(ofTrees);
+        new NamedTrees(trees)
+                .withdraw(ofTrees).stream()
+                        .filter(share -> !unwatched.contains(share))
+                        .forEach(withdrawn::add);
         return withdrawn;
+    }
+
+    private List<String> ofOffers(List<String> words, Watches watches) {
+        return words.stream().filter(word -> meansOffer(word, watches)).toList();
+    }
+
+    /** A path means everything below it. */
+    private List<String> ofTrees(List<String> words, Watches watches) {
+        return words.stream()
+                .filter(word -> PathNames.current().isAbsolute(word) || !meansOffer(word, watches))
+                .toList();
+    }
+
+    /** A name or id that means both an offer and a tree means the offer. */
+    private boolean meansOffer(String word, Watches watches) {
+        return !(watches.has(word) || new NamedTrees(trees).has(word)) || shares.has(word);
     }
 
     /**

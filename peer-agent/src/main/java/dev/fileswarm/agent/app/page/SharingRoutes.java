@@ -144,6 +144,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                 "withdrawals/last-copies",
                 Selection.class,
                 selection -> agent.trees().lastCopies(selection.paths()));
+        api.call("withdrawals/links", Selection.class, selection -> agent.linksEndingWith(selection.paths()));
         api.action("removals", Removal.class, this::remove);
     }
 

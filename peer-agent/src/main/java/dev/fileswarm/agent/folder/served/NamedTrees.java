@@ -34,6 +34,22 @@ public record NamedTrees(SharedTrees trees) {
                 trees.pending().newestFirst().stream().map(PendingCopies.Entry::copy));
     }
 
+    /** The copies that a withdrawal ends, and all others. */
+    public record Split(List<Share> withdrawn, List<Share> kept) {}
+
+    /** Changes nothing. A watch that ends takes with it all that it has pushed in place. */
+    public Split split(List<String> words, List<Share> endingWatches) {
+        Predicate<ServedCopy> isOfWatch = copy -> copy.origin() == ServedCopy.Origin.PUSHED
+                && endingWatches.stream()
+                        .anyMatch(watch -> watch.path().equals(copy.path())
+                                && copy.isOf(Reference.parse(watch.name()).withSelector(Reference.Tag.LATEST)));
+        List<Share> withdrawn = new ArrayList<>();
+        List<Share> kept = new ArrayList<>();
+        copies().forEach(copy ->
+                (copy.isWithdrawnBy(words) || isOfWatch.test(copy) ? withdrawn : kept).add(copy.toShare()));
+        return new Split(withdrawn, kept);
+    }
+
     /**
      * Stops serving the copies that the words name. Pushed and downloaded files are not touched. A snapshot is deleted, and
      * may be the last copy of its version, so a path or a bare name leaves it alone.

@@ -97,11 +97,6 @@ public record GuestLinkRecord(
         return tree != null && tree.isPinned() ? Optional.of(new Pin(tree.version(), tree.path())) : Optional.empty();
     }
 
-    GuestLinkRecord unpinned() {
-        Tree old = Objects.requireNonNull(tree);
-        return with(new Tree(old.version(), old.tag(), old.path(), old.isPrivate(), /* isPinned= */ false));
-    }
-
     GuestLinkRecord advancedTo(ArtifactVersion version) {
         Tree old = Objects.requireNonNull(tree);
         return with(new Tree(version, old.tag(), old.path(), old.isPrivate(), old.isPinned()));

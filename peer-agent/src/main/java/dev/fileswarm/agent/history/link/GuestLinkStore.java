@@ -130,7 +130,12 @@ public final class GuestLinkStore {
     }
 
     public List<GuestLink> describeLive() {
+        return describeLive(_ -> true);
+    }
+
+    public List<GuestLink> describeLive(Predicate<GuestLinkRecord> condition) {
         return live().stream()
+                .filter(condition)
                 .map(link -> link.describe(usesOf(link).toFile().length()))
                 .toList();
     }
@@ -159,13 +164,6 @@ public final class GuestLinkStore {
 
     public void deleteExpired() throws IOException {
         revoke(link -> link.expires().plus(KEEP_EXPIRED).isBefore(time.instant()));
-    }
-
-    /** Leaves the links to some versions with only what other machines serve. */
-    public synchronized void unpin(Predicate<ArtifactVersion> versions) throws IOException {
-        for (GuestLinkRecord link : live()) {
-            if (link.pin().map(Pin::version).filter(versions).isPresent()) save(link.unpinned());
-        }
     }
 
     /** Whether a link pins its files now, which may have changed since its record was read. */

@@ -95,6 +95,16 @@ public final class GuestLinkSubjects {
         return Optional.empty();
     }
 
+    /** Ends the links to an artifact, or those to one version. A link that follows a tag outlasts its present version. */
+    public void endLinksTo(ArtifactId artifact, Reference.Selector selector) {
+        for (GuestLinkRecord link : store.live()) {
+            GuestLinkRecord.Tree tree = link.tree();
+            if (tree == null || !tree.version().artifact().equals(artifact)) continue;
+            if (!(selector instanceof Reference.Version named)
+                    || (tree.tag() == null && tree.version().number() == named.number())) store.end(link);
+        }
+    }
+
     /** Checks the links to an artifact after this machine has removed a part of it. After a failure, their next requests do that. */
     public void review(ArtifactId artifact) {
         for (GuestLinkRecord link : store.live()) {

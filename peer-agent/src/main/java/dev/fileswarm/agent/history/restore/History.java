@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
  * means the highest one here. A listing promises nothing: thinning may delete a file before it is restored, and damage shows only when
  * the file is read. The first fails with {@code not-in-history}, and the second as an integrity error.
  *
- * <p>{@link #forget} releases the pins of the guests' links before it erases, so that no link promises files that are gone.
+ * <p>{@link #forget} ends the guests' links before it erases, so that no link promises files that are gone.
  */
 public final class History implements HistoryService {
     private static final Logger log = LoggerFactory.getLogger(History.class);
@@ -248,10 +248,7 @@ public final class History implements HistoryService {
     @Override
     public boolean forget(Reference reference) throws AgentException, IOException {
         ArtifactId artifact = nameOf(reference);
-        links.store()
-                .unpin(linked -> linked.artifact().equals(artifact)
-                        && (!(reference.selector() instanceof Reference.Version named)
-                                || named.number() == linked.number()));
+        links.endLinksTo(artifact, reference.selector());
         links.review(artifact);
         return reference.selector() instanceof Reference.Version version
                 ? store.erase(artifact, version.number())

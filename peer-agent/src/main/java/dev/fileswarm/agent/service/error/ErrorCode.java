@@ -162,6 +162,9 @@ public enum ErrorCode {
             "The tracker has lost changes to who may read; see [After a restore](operations.md#after-a-restore)"),
     READERS_NOT_FOUND(Kind.NOT_FOUND, "The artifact has no [list of readers](artifacts.md#readers)"),
     LAST_COPY(Kind.FAILED, "`withdraw` would delete the [only copy](files.md#withdrawing) of a version"),
+    STILL_SERVED(
+            Kind.FAILED,
+            "`withdraw` has ended what it could, but a snapshot or another artifact [still has the files](files.md#withdrawing)"),
     SUBSCRIPTION_NOT_FOUND(Kind.NOT_FOUND, "No such subscription"),
     NOT_ATTACHABLE(Kind.FAILED, "The folder is not that of one artifact with `--attachable`"),
     SUBSCRIPTION_CONFLICT(Kind.FAILED, "The folder or artifact collides with another subscription"),

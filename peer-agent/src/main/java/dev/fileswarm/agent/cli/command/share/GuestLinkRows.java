@@ -11,7 +11,6 @@ import dev.fileswarm.agent.cli.values.Times;
 import dev.fileswarm.agent.history.link.GuestLinkStore;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.gateway.GuestLink;
-import dev.fileswarm.agent.service.offer.Share;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -51,24 +50,13 @@ record GuestLinkRows(Output output, List<GuestLink> links) {
         return Map.of("links", links.stream().map(RecordFields::of).toList());
     }
 
-    /** Names the links that a command has ended since these were read. */
-    void noteEnded(Invocation invocation) throws IOException {
+    /** Says which links a command has ended since these were read, and returns their names. */
+    List<String> noteEnded(Invocation invocation) throws IOException {
         List<String> remaining =
                 read(invocation).links().stream().map(GuestLink::name).toList();
-        for (GuestLink link : links) {
-            if (!remaining.contains(link.name()))
-                output.note("ended " + link.name() + ", which opened " + link.subject());
-        }
-    }
-
-    void noteThoseOf(List<Share> withdrawn) {
-        for (GuestLink link : links) {
-            if (withdrawn.stream()
-                    .anyMatch(share -> link.subject().equals(share.name())
-                            || link.subject().startsWith(share.name().split(":", 2)[0] + ":")))
-                output.note(Advice.of("the link to " + link.subject()
-                                + " works as long as any machine serves that; to revoke it: ")
-                        .command("withdraw " + link.name()));
-        }
+        List<GuestLink> ended =
+                links.stream().filter(link -> !remaining.contains(link.name())).toList();
+        ended.forEach(link -> output.note("ended " + link.name() + ", which opened " + link.subject()));
+        return ended.stream().map(GuestLink::name).toList();
     }
 }

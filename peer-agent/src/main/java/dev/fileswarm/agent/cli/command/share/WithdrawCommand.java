@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +54,7 @@ import picocli.CommandLine.Parameters;
         description = "Stop sharing files or artifacts, or revoke links",
         footer = {
             "",
-            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, and a watch or a sync ends. A snapshot is deleted, unless it is the only copy of its version. An unfinished download is cancelled, and its data is kept.",
+            "Applies to anything that \"fileswarm shares\" lists. The files stay on disk, and their watch, sync or links for guests end. A snapshot is deleted, unless it is the only copy of its version. An unfinished download is cancelled, and its data is kept.",
             "",
             "Examples:",
             "  fileswarm withdraw big.iso",
@@ -80,15 +81,22 @@ public final class WithdrawCommand extends Command {
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
         if (files.stream().anyMatch(GuestLink::isNamedBy)) return revokeLinks();
-        if (!forget) return stopServing(Map.of());
-        List<String> erased = eraseHistory();
+        GuestLinkRows links = GuestLinkRows.read(invocation());
+        Map<String, Object> fields = new LinkedHashMap<>();
+        List<String> erased = forget ? eraseHistory() : List.of();
+        if (forget) fields.put("forgotten", erased);
+        List<Share> withdrawn = List.of();
         try {
-            return stopServing(Map.of("forgotten", erased));
+            withdrawn = stopServing();
         } catch (AgentException e) {
             if (!e.is(ErrorCode.OFFER_NOT_FOUND) || files.size() > 1 || erased.isEmpty()) throw e;
-            output().result(Map.of("withdrawn", List.of(), "forgotten", erased));
-            return ExitStatus.OK;
+        } finally {
+            fields.put("revoked", links.noteEnded(invocation()));
         }
+        if (!withdrawn.isEmpty()) requireNoneServed(withdrawn);
+        fields.put("withdrawn", withdrawn.stream().map(RecordFields::of).toList());
+        output().result(fields);
+        return ExitStatus.OK;
     }
 
     private ExitStatus revokeLinks() throws IOException, AgentException, InterruptedException {
@@ -134,8 +142,7 @@ public final class WithdrawCommand extends Command {
         return erased;
     }
 
-    private ExitStatus stopServing(Map<String, Object> details)
-            throws IOException, AgentException, InterruptedException {
+    private List<Share> stopServing() throws IOException, AgentException, InterruptedException {
         List<ServedItem> unfinished = ServedItem.unfinishedDownloads(invocation());
         List<String> ofUnfinished = files.stream()
                 .filter(word -> !namedBy(word, unfinished).isEmpty())
@@ -165,15 +172,26 @@ public final class WithdrawCommand extends Command {
             if (!syncs.report(path))
                 output().note(path + " is no longer watched; other machines keep and serve their copies");
         }
-        stillServed(withdrawn).forEach(output()::warn);
-        GuestLinkRows.read(invocation()).noteThoseOf(withdrawn);
         if (!reachesTracker(agent().start()))
             output().note(
                             "the tracker is not answering, and will be told later; until then it may list what you withdrew");
-        Map<String, Object> fields = new LinkedHashMap<>(details);
-        fields.put("withdrawn", withdrawn.stream().map(RecordFields::of).toList());
-        output().result(fields);
-        return ExitStatus.OK;
+        return withdrawn;
+    }
+
+    /** Fails if a copy that the words name is left. Another copy of the same files, which they do not name, is only a warning. */
+    private void requireNoneServed(List<Share> withdrawn) throws IOException {
+        Set<String> names = withdrawn.stream().map(Share::name).collect(Collectors.toSet());
+        List<String> words = files.stream()
+                .map(this::meant)
+                .filter(word -> !names.contains(word))
+                .toList();
+        List<Advice> left = RemainingCopies.describe(home().file(HomeFile.STORE), words, List.of());
+        stillServed(withdrawn).stream()
+                .filter(copy ->
+                        left.isEmpty() || !copy.text().equals(left.getFirst().text()))
+                .forEach(output()::warn);
+        if (!left.isEmpty())
+            throw new CommandFailure(ErrorCode.STILL_SERVED, "other machines can still download it", left.getFirst());
     }
 
     private List<Advice> stillServed(List<Share> withdrawn) throws IOException {

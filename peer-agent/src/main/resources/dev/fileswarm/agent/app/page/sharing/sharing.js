@@ -19,7 +19,7 @@ import { Links } from '/page/links/list.js';
 import { Folders } from '/page/sharing/folders.js';
 import { OfferDialog } from '/page/sharing/offer.js';
 import { PushDialog, targetOf } from '/page/sharing/publish.js';
-import { chooseWithdrawn } from '/page/sharing/stop.js';
+import { chooseWithdrawn, wordsFor } from '/page/sharing/stop.js';
 import { Subscriptions } from '/page/sharing/subscriptions.js';
 import { UpdateDialog } from '/page/sharing/turns.js';
 import { ShareFolderButton } from '/page/sync/start.js';
@@ -97,8 +97,7 @@ function Shared({ items, reload }) {
   async function stopSharing(candidates, meant = []) {
     const withdrawn = await chooseWithdrawn(candidates, meant, items, watches);
     if (withdrawn.length === 0) return;
-    const paths = new Set(withdrawn.map((item) => (item.origin === 'snapshot' ? item.name : item.path)));
-    const stopped = await post('withdrawals', { paths: [...paths] });
+    const stopped = await post('withdrawals', { paths: wordsFor(withdrawn) });
     toast(`Stopped sharing ${count(stopped.count, 'item')}.`);
     for (const text of stopped.stillServed) toast(text, 'danger');
     setSelected(new Set());

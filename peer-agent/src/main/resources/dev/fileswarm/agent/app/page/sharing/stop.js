@@ -7,6 +7,7 @@ import { html, useState } from '/kit/preact.js';
 import { post } from '/page/agent/api.js';
 
 /** @import { Served, Watch } from '/page/agent/types.js' */
+/** @import { Link } from '/page/links/create.js' */
 
 /**
  * @typedef {Pick<Served, 'origin' | 'isTree' | 'name' | 'path'>} Withdrawn
@@ -31,17 +32,22 @@ export async function chooseWithdrawn(candidates, meant, all, watches) {
   const lastCopies = snapshots.length > 0 ? await post('withdrawals/last-copies', { paths: snapshots.map((item) => item.name) }) : [];
   let deleted = snapshots.filter((item) => meant.includes(item.name) && !lastCopies.includes(item.name));
 
+  const firstLinks = await linksEndingWith([...inPlace, ...deleted]);
+
   function Question() {
     const [chosen, setChosen] = useState(deleted);
+    const [links, setLinks] = useState(firstLinks);
     /** @param {Withdrawn[]} items */
     function choose(items) {
       deleted = items;
       setChosen(items);
+      linksEndingWith([...inPlace, ...items]).then((ending) => deleted === items && setLinks(ending));
     }
     /** @param {Withdrawn} item */
     const toggle = (item) => choose(chosen.includes(item) ? chosen.filter((other) => other !== item) : [...chosen, item]);
     return html`<div class="stack">
       <p>${consequences([...inPlace, ...chosen], all, watches)}</p>
+      ${links.length > 0 && html`<${EndingLinks} links=${links} />`}
       ${snapshots.length > 0 && html`<p>The selected copies are deleted. The others are still served.</p>`}
       ${snapshots.length > MAX_NAMED && html`<button type="button" class="small" onClick=${() => choose(snapshots)}>Select all</button>`}
       ${snapshots.map((item) => html`<label class="option"><input type="checkbox" checked=${chosen.includes(item)} onChange=${() => toggle(item)} /><bdi>${item.name}</bdi>${lastCopies.includes(item.name) && ' (the only copy)'}</label>`)}
@@ -50,6 +56,33 @@ export async function chooseWithdrawn(candidates, meant, all, watches) {
   const title = snapshots.length > 0 ? 'Stop sharing this folder?' : `Stop sharing ${count(inPlace.length, 'item')}?`;
   const isConfirmed = await confirmAction({ title, text: html`<${Question} />`, action: 'Stop sharing', danger: true });
   return isConfirmed ? [...inPlace, ...deleted] : [];
+}
+
+/**
+ * The words by which the agent knows these items: a snapshot's name, and otherwise the path.
+ *
+ * @param {Withdrawn[]} items
+ */
+export function wordsFor(items) {
+  return [...new Set(items.map((item) => (item.origin === 'snapshot' ? item.name : item.path)))];
+}
+
+/**
+ * @param {Withdrawn[]} items
+ * @returns {Promise<Link[]>}
+ */
+async function linksEndingWith(items) {
+  return items.length > 0 ? post('withdrawals/links', { paths: wordsFor(items) }) : [];
+}
+
+/** @param {{links: Link[]}} props */
+function EndingLinks({ links }) {
+  return html`
+    <p>${count(links.length, 'link')} for guests will stop working:</p>
+    <ul>
+      ${links.map((link) => html`<li key=${link.name}><bdi>${link.subject}</bdi></li>`)}
+    </ul>
+  `;
 }
 
 /**

@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -125,9 +126,70 @@ class GuestLinksTest extends TwoWritersFixture {
         ok(anna.run("rm", artifact + ":v1"));
         awaitStatus(first, 404);
 
-        assertThat(ok(anna.run("withdraw", annas.toString()))).contains("withdraw link:");
+        assertThat(ok(anna.run("withdraw", annas.toString()))).contains("ended link:");
         assertThat(new GuestLinkStore(anna.home().resolve("store"), InstantSource.system()).pins())
                 .noneMatch(pin -> pin.version().artifact().toString().equals(artifact));
+    }
+
+    @Test
+    void withdrawing_a_folder_ends_every_link_into_it() throws Exception {
+        String old = link(anna, artifact + "/plan");
+        Files.writeString(annas.resolve("plan"), "second");
+        ok(push(anna, annas));
+        ok(get(ben, bens, "--seed"));
+        List<String> urls = List.of(
+                old,
+                link(anna, artifact + "/plan"),
+                link(anna, artifact + "/plan", "--follow"),
+                link(anna, "--upload", annas.toString()));
+        String elsewhere = link(
+                anna, "--upload", Files.createDirectory(folder.resolve("inbox")).toString());
+        for (String url : urls) awaitStatus(url, 200);
+
+        Ran ran = anna.run("withdraw", annas.toString(), "--json");
+
+        ok(ran);
+        for (String url : urls) assertThat(fetch(url).statusCode()).as(url).isEqualTo(403);
+        assertThat(ran.out()).containsPattern("\"revoked\":\\[(\"link:\\w+\",?){4}]");
+        assertThat(fetch(elsewhere).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void withdrawing_or_forgetting_an_old_version_ends_only_its_links() throws Exception {
+        String forgotten = link(anna, artifact + "/plan");
+        Files.writeString(annas.resolve("plan"), "second");
+        ok(push(anna, annas, "--snapshot"));
+        ok(get(ben, bens, "--seed"));
+        String withdrawn = link(anna, artifact + "/plan");
+        String following = link(anna, artifact + "/plan", "--follow");
+        Files.writeString(annas.resolve("plan"), "third");
+        ok(push(anna, annas));
+
+        assertThat(ok(anna.run("withdraw", artifact + ":v2", "--force"))).contains("ended link:");
+        assertThat(fetch(withdrawn).statusCode()).isEqualTo(403);
+        assertThat(fetch(forgotten).statusCode()).isEqualTo(200);
+
+        assertThat(ok(anna.run("withdraw", artifact + ":v1", "--forget"))).contains("ended link:");
+        assertThat(fetch(forgotten).statusCode()).isEqualTo(404);
+        await().untilAsserted(() -> assertThat(fetch(following).body()).isEqualTo("third"));
+    }
+
+    @Test
+    void withdrawing_an_offer_ends_its_link_although_another_machine_offers_the_file() throws Exception {
+        for (CommandLineRunner home : List.of(anna, ben)) {
+            Files.writeString(home.home().resolveSibling("minutes.txt"), "minutes");
+            ok(home.run("offer", "minutes.txt"));
+        }
+        Ran linked = anna.run("link", "minutes.txt", "--start-gateway");
+        ok(linked);
+        String url = linked.out().strip();
+
+        assertThat(failed(anna.run("withdraw", "minutes.txt", "no-such-file"))).contains("not shared");
+        assertThat(fetch(url).body()).isEqualTo("minutes");
+
+        assertThat(ok(anna.run("withdraw", "minutes.txt")))
+                .containsPattern("ended link:\\w+, which opened minutes.txt");
+        assertThat(fetch(url).statusCode()).isEqualTo(403);
     }
 
     @Test

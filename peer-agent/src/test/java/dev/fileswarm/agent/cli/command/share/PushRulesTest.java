@@ -287,10 +287,11 @@ class PushRulesTest extends TwoWritersFixture {
                 .contains("served as part of " + artifact)
                 .doesNotContain("not shared");
         ok(anna.run("offer", file));
-        assertThat(ok(anna.run("withdraw", file))).contains("served as part of " + artifact);
+        assertThat(failed(anna.run("withdraw", file))).contains("served as part of " + artifact);
+        assertThat(anna.run("shares").out()).doesNotContain("offered");
 
         ok(push(anna, annas, "--watch", "--snapshot"));
-        assertThat(ok(anna.run("withdraw", annas.toString())))
+        assertThat(failed(anna.run("withdraw", annas.toString())))
                 .contains("still served from a snapshot", "withdraw " + artifact);
         assertThat(ok(anna.run("withdraw", artifact))).doesNotContain("still served");
     }
