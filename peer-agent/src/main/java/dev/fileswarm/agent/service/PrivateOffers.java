@@ -54,13 +54,10 @@ public record PrivateOffers(AgentService agent) {
      * A file that is now offered.
      *
      * @param notified the machines that were sent the notice
+     * @param isPublic whether a public artifact or offer has the file too
      */
-    public record Result(PushReport push, OfferNotice notice, List<String> readers, List<String> notified) {
-        /** Whether a public artifact has the file too. */
-        public boolean isPublic() {
-            return push.isPublicAlready();
-        }
-    }
+    public record Result(
+            PushReport push, OfferNotice notice, List<String> readers, List<String> notified, boolean isPublic) {}
 
     /** Reviews files and folders before the first is shared, and before a name is taken. */
     public static void review(List<Path> paths, List<String> allowed)
@@ -100,10 +97,14 @@ public record PrivateOffers(AgentService agent) {
             listener.on(
                     new AgentEvent.Note("readers save " + Printable.escaped(fileName) + " as " + notice.fileName()));
         Consumer<String> warnings = text -> listener.on(new AgentEvent.Warning(text));
-        warnIfPublic(file, warnings);
+        boolean isOffered = isOfferedToAll(file);
+        if (isOffered)
+            warnings.accept(Printable.escaped(file.toString())
+                    + " is still offered to every machine too; withdraw it, and repeat this offer");
         List<String> names =
                 list.readers().stream().map(ReaderList.Reader::name).toList();
-        return new Result(push, notice, names, notifyReaders(list, notice, warnings));
+        return new Result(
+                push, notice, names, notifyReaders(list, notice, warnings), isOffered || push.isPublicAlready());
     }
 
     /** Pushes a file or a folder to an artifact that only this machine can read, so that a link can open it. */
@@ -222,13 +223,11 @@ public record PrivateOffers(AgentService agent) {
                 "found no unused artifact name for " + Printable.escaped(fileName), "rename the file");
     }
 
-    private void warnIfPublic(Path file, Consumer<String> warnings) throws AgentException, IOException {
-        String shown = Printable.escaped(file.toString());
+    private boolean isOfferedToAll(Path file) throws AgentException, IOException {
         // The name of an artifact's share has its owner.
-        if (agent.shares().stream()
+        return agent.shares().stream()
                 .anyMatch(share ->
-                        share.path().equals(file.toString()) && !share.name().contains("/")))
-            warnings.accept(shown + " is still offered to every machine too; withdraw it, and repeat this offer");
+                        share.path().equals(file.toString()) && !share.name().contains("/"));
     }
 
     private List<String> notifyReaders(ReaderList list, OfferNotice notice, Consumer<String> warnings)

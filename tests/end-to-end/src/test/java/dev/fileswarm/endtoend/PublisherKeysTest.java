@@ -131,8 +131,8 @@ class PublisherKeysTest {
             assertThat(first.isAlive()).isTrue();
 
             try (Running second = job.start("push", source("final"), "anna/docs", "--limit-up", "10MB/s")) {
-                assertThat(first.awaitExit()).as(first.output()).isZero();
-                assertThat(first.output()).contains("v1 was superseded before another machine had it");
+                assertThat(first.awaitExit()).as(first.output()).isEqualTo(1);
+                assertThat(first.output()).contains("v1 was superseded", "the tag has moved again, to v2");
                 subscribe("anna/docs");
                 assertThat(second.awaitExit()).as(second.output()).isZero();
                 assertThat(second.output()).contains("v2 is on 1 other machine");

@@ -29,6 +29,11 @@ public final class Typos {
         return Optional.ofNullable(nearest);
     }
 
+    /** Whether one letter is missing, added, wrong, or swapped with its neighbour. */
+    public static boolean isOneMistakeApart(String typed, String word) {
+        return Math.abs(typed.length() - word.length()) <= 1 && distance(typed, word) == 1;
+    }
+
     private static int distance(String left, String right) {
         int[][] cost = new int[left.length() + 1][right.length() + 1];
         for (int i = 0; i <= left.length(); i++) cost[i][0] = i;

@@ -282,11 +282,8 @@ final class Watch {
             listener.copies(copies);
             poller.deadline().observe(Set.of(List.of((long) copies, source.uploadedBytes())));
             if (copies >= request.copies()) return new WatchResult.Reached();
-            if (request.endsIfSuperseded() && isSuperseded()) {
-                listener.warning(
-                        version + " was superseded before another machine had it, and may not be available later");
-                return new WatchResult.Reached();
-            }
+            Optional<Rollout> newer = request.endsIfSuperseded() ? newerRollout() : Optional.empty();
+            if (newer.isPresent()) return new WatchResult.Superseded(newer.get());
             warnOfParts();
             if (source.problemWith(version).isEmpty()) continue;
             Rollout rollout = readRollout().orElse(null);
@@ -320,10 +317,8 @@ final class Watch {
         return true;
     }
 
-    private boolean isSuperseded() throws IOException {
-        return readRollout()
-                .filter(now -> now.counter() > request.counter() && now.version() != request.version())
-                .isPresent();
+    private Optional<Rollout> newerRollout() throws IOException {
+        return readRollout().filter(now -> now.counter() > request.counter() && now.version() != request.version());
     }
 
     private Optional<Rollout> readRollout() throws IOException {

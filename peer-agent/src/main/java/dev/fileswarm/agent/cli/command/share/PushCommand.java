@@ -200,6 +200,7 @@ public final class PushCommand extends Command implements Resumable {
         watch.check(invocation());
         RecipientQuestion operands =
                 new RecipientQuestion(invocation(), allow.allowed(surroundings(), List.of(source)));
+        operands.checkSpelling(source, exclude);
         if (name != null && followsExclude(name)) operands.afterExclude(source, name, dryRun, limits);
         if (!dryRun) {
             limits.requireSense();

@@ -6,6 +6,7 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.UserInput;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Stops a command whose operand seems to mean something else, before every machine can read the files: a recipient, as in
- * {@code push review.pdf ben}, or a second path to exclude.
+ * {@code push review.pdf ben}, a second path to exclude, or a misspelt one.
  */
 @NullMarked
 record RecipientQuestion(Invocation invocation, List<String> allowed) {
@@ -51,6 +52,20 @@ record RecipientQuestion(Invocation invocation, List<String> allowed) {
         String doubt = name + " is taken as the artifact's name, and is not left out; --exclude takes one pattern";
         if (isDryRun) invocation.output().warn(doubt);
         else confirm(doubt, "Push anyway?", Advice.of("write --exclude " + ShellWord.of(name)));
+    }
+
+    /** For patterns that are relative to the folder. */
+    void checkSpelling(Path source, List<String> patterns) throws IOException, AgentException, InterruptedException {
+        MisspeltPatterns misspelt = new MisspeltPatterns(source, patterns);
+        for (String pattern : patterns) {
+            String meant = misspelt.meantBy(pattern).orElse(null);
+            if (meant != null)
+                confirm(
+                        "--exclude " + TreePaths.quote(pattern) + " matches nothing, and " + TreePaths.quote(meant)
+                                + " would be published",
+                        "Push anyway?",
+                        Advice.of("write --exclude " + ShellWord.of("/" + meant)));
+        }
     }
 
     /**

@@ -120,6 +120,14 @@ class PrivateOffersTest {
         assertThat(offer("plan", "ben").out()).contains("anna/plan-5");
     }
 
+    @Test
+    void a_file_that_is_offered_to_every_machine_is_not_called_private() throws IOException {
+        write("menu", "soup");
+        succeed(anna, "offer", "menu");
+
+        assertThat(offer("menu", "ben").out()).contains("public already").doesNotContain("only to");
+    }
+
     private CommandLineRunner answering(String answer) {
         return new CommandLineRunner(anna.home().getParent())
                 .with("FILESWARM_TRACKER", homes.tracker().url())

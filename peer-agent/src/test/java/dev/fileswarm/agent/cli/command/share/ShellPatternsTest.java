@@ -59,12 +59,33 @@ class ShellPatternsTest {
                 .isEqualTo(run("id", "a", "--exclude", "y.txt"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"a/privat, private", "privtae/, private", "Private, private", "lib/pirvate/y.txt, lib/private/y.txt"})
+    void a_misspelt_pattern_stops_the_push(String pattern, String meant) {
+        CommandLineRunner.Ran ran = new CommandLineRunner(folder).run("push", "a", "--dry-run", "--exclude", pattern);
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err()).contains("matches nothing", "write --exclude /" + meant, "--allow name");
+        run("push", "a", "--dry-run", "--exclude", pattern, "--allow", "name");
+        run("push", "a", "--dry-run", "--exclude", pattern, "--exclude", "private/");
+    }
+
     @Test
-    void a_mistyped_path_is_warned_of() {
+    void a_pattern_for_something_that_is_absent_or_lies_deeper_is_no_misspelling() throws IOException {
+        for (String file : List.of("run-01", "model.pth", ".venv2", "lib/privates", "BUILD"))
+            Files.writeString(folder.resolve("a").resolve(file), file);
+
+        for (String pattern : List.of("run-02", "model.pt", "venv2", "lit", "privates", "build/", "a/cache"))
+            assertThat(run("push", "a", "--dry-run", "--json", "--exclude", pattern))
+                    .contains("private/x.txt");
+    }
+
+    @Test
+    void an_absent_path_is_warned_of() {
         assertThat(new CommandLineRunner(folder)
-                        .run("push", "a", "--dry-run", "--exclude", "a/privat", "--exclude", "a/lib")
+                        .run("push", "a", "--dry-run", "--exclude", "a/cache", "--exclude", "a/lib")
                         .err())
-                .contains("a/privat")
+                .contains("a/cache")
                 .containsOnlyOnce("matches nothing");
     }
 
