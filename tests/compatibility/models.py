@@ -50,7 +50,7 @@ def publish_patch(release: Release) -> None:
     pushed = release.run("pia", "push", "weights", "weights", "--snapshot", "--json")
     if "patch" not in json.loads(pushed.splitlines()[-1]):
         sys.exit(f"the second version of the weights has no patch: {pushed}")
-    release.run("pia", "withdraw", "pia/weights:v1")
+    release.run("pia", "withdraw", "--force", "pia/weights:v1")
     shutil.rmtree(source)
 
 

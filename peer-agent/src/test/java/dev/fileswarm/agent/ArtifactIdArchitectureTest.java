@@ -59,7 +59,7 @@ class ArtifactIdArchitectureTest {
                 .as("methods that fold case beside an artifact's name; compare ArtifactIds, or use canonical()")
                 .containsExactlyInAnyOrder(
                         // These fold the name of a machine, and never that of the artifact.
-                        "Buckets.storedArtifacts",
+                        "Buckets.versionCounts",
                         "HistoryFolders.pathOf",
                         "KeyChangeOptions.applyTo",
                         "LostVersions.examineCopies",

@@ -18,7 +18,7 @@ public enum ErrorCode {
     // General
     USAGE(Kind.USAGE, "The command line is malformed"),
     BAD_REFERENCE(Kind.USAGE, "A reference to an artifact is malformed"),
-    BAD_PATTERN(Kind.USAGE, "A pattern is malformed, or an ignore file has over 16 MiB"),
+    BAD_PATTERN(Kind.USAGE, "A pattern is malformed, or an ignore file is [too large](folders.md#limits)"),
     BAD_CONTENT_ID(Kind.USAGE, "A content id is malformed"),
     TRACKER_UNREACHABLE(Kind.FAILED, "No tracker answered"),
     NOT_A_TRACKER(
@@ -176,7 +176,7 @@ public enum ErrorCode {
     ROLLOUT_HALTED(Kind.FAILED, "The rollout has halted, which ends [`--wait`](rollouts.md#waiting)"),
     ROLLOUT_FAILED(Kind.FAILED, "`--wait`: a subscriber has failed or is unhealthy"),
     ROLLOUT_NO_SOURCE(Kind.FAILED, "`--wait`: no online machine holds the version"),
-    ROLLOUT_SUPERSEDED(Kind.FAILED, "`--wait`: the tag has moved again or was removed"),
+    ROLLOUT_SUPERSEDED(Kind.FAILED, "`--wait` or a job: the tag has moved again or was removed"),
     ROLLOUT_TIMEOUT(Kind.FAILED, "`--wait`: the time limit has passed"),
     ARCHIVE_FAILED(Kind.FAILED, "`--wait`: an archive has failed or gone offline"),
     DUPLICATE_IDENTITY(Kind.FAILED, "`--wait`: a second agent uses the publisher's key"),

@@ -122,10 +122,10 @@ class PrivateOffersTest {
 
     @Test
     void a_file_that_is_offered_to_every_machine_is_not_called_private() throws IOException {
-        write("menu", "soup");
-        succeed(anna, "offer", "menu");
+        write("recipe", "soup");
+        succeed(anna, "offer", "recipe");
 
-        assertThat(offer("menu", "ben").out()).contains("public already").doesNotContain("only to");
+        assertThat(offer("recipe", "ben").out()).contains("public already").doesNotContain("only to");
     }
 
     private CommandLineRunner answering(String answer) {
