@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
@@ -34,8 +35,9 @@ public record OfferReview(PrivateFolders privateFolders) {
         Map<ArtifactId, PathSample> byArtifact = new TreeMap<>();
         for (Map.Entry<Path, List<Path>> operand : filesByOperand.entrySet()) {
             Path named = operand.getKey();
-            // The offer itself refuses anything else.
+            // The offer itself refuses anything else, and Fileswarm's own files, which no answer allows.
             if (!Files.isDirectory(named) && !Files.isRegularFile(named, LinkOption.NOFOLLOW_LINKS)) continue;
+            if (!Files.isDirectory(named) && OwnFiles.hold(RealPaths.of(named))) continue;
             secrets.examine(named, operand.getValue());
             if (!request.watch()) operand.getValue().forEach(incomplete::examine); // a watch waits for them
             for (ArtifactId artifact : privateFolders.at(RealPaths.of(named)))
