@@ -59,15 +59,15 @@ class OwnFilesTest {
 
     @Test
     void push_publishes_only_the_users_file() {
-        anna.run("push", shared.toString()).expect(0);
+        anna.run("push", shared.toString(), "--allow", "restricted").expect(0);
 
         assertThat(pathsOfFiles("ls", "anna/shared", "--json")).containsExactly("anna/notes.txt");
     }
 
     @Test
     void offer_shares_only_the_users_file() {
-        Fileswarm.Result offered =
-                anna.run("offer", shared.toString(), "--json").expect(0);
+        Fileswarm.Result offered = anna.run("offer", shared.toString(), "--allow", "restricted", "--json")
+                .expect(0);
 
         assertThat(offered.err()).contains("paths (Fileswarm's own files)");
         assertThat(JsonLines.of(offered.out()))

@@ -589,6 +589,8 @@ class PageTest {
         browser.click("button", "Offer files");
         pick(petes);
         browser.click("dialog button", "Offer this folder");
+        browser.await("dialog [role=alert]", "is a folder");
+        browser.click("dialog button", "Offer anyway");
         browser.await("dialog [role=alert]", "the private pete/Reviews");
         browser.click("dialog button", "Offer anyway");
         browser.await("dialog", "Offered 2 files");

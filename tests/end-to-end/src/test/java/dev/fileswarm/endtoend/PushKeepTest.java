@@ -80,7 +80,8 @@ class PushKeepTest {
     private JsonNode push(String machine, int sizeBytes, String options) throws IOException {
         Path source = network.folder("step-" + ++pushes);
         Files.move(network.file("weights", sizeBytes, pushes), source.resolve("weights-" + pushes));
-        return JsonLines.result(run(machine, "push --snapshot --json " + options, source.toString(), ARTIFACT));
+        return JsonLines.result(
+                run(machine, "push --snapshot --json --allow deletion " + options, source.toString(), ARTIFACT));
     }
 
     private String run(String machine, String words, String... more) {

@@ -85,7 +85,7 @@ class SyncPageTest {
         browser.click("dialog button", "Share");
         assertThat(browser.await("dialog", "name this one report-2").getText()).contains("every machine can read");
         assertThat(other.toFile().list()).containsExactly("salaries.txt");
-        browser.confirm("Close");
+        browser.confirm("Done");
     }
 
     private void accept() throws IOException {

@@ -316,13 +316,13 @@ class RolloutCommandsTest {
     }
 
     @Test
-    void keep_frees_only_a_writers_own_snapshots() throws IOException {
+    void a_writers_keep_removes_no_version_and_spares_an_only_copy() throws IOException {
         ok(anna, "writers NAME add ben");
         pushStep(ben, 2, "--keep 2");
         pushStep(ben, 3, "--keep 2");
 
         assertThat(pushStep(ben, 4, "--keep 2 --json").out())
-                .contains("\"pruned\":{\"versions\":[2],\"removed\":false,\"spared\":[]}");
+                .contains("\"pruned\":{\"versions\":[],\"removed\":false,\"spared\":[2]}");
         assertThat(ok(anna, "versions NAME").out()).contains("v1", "v2");
     }
 
