@@ -75,6 +75,34 @@ class SubscribeCommandsTest {
     }
 
     @Test
+    void subscribing_again_keeps_the_hook_and_the_check_until_they_are_dropped() throws IOException {
+        CommandLineRunner ben = homes.online("ben");
+        AgentHomes.succeed(
+                ben,
+                "subscribe",
+                "anna/later",
+                "--into=srv",
+                "--on-update=echo load",
+                "--hook-timeout=7s",
+                "--check=ls -d .");
+
+        var again = ben.run("subscribe", "anna/later:stable", "--into=srv", "--json");
+        assertThat(again.out()).contains("echo load", "ls -d .");
+        assertThat(ben.home().resolve("subscriptions.json")).content().containsPattern("hookTimeoutSeconds\\W+7\\b");
+        assertThat(ben.run("subscribe", "anna/later", "--into=srv", "--no-hook", "--json")
+                        .out())
+                .contains("ls -d .")
+                .doesNotContain("echo load");
+        assertThat(ben.run("subscribe", "anna/later", "--into=srv", "--no-check", "--on-update=echo new", "--json")
+                        .out())
+                .contains("echo new")
+                .doesNotContain("ls -d .");
+        assertThat(ben.run("subscribe", "anna/later", "--into=srv", "--no-hook", "--on-update=true")
+                        .status())
+                .isEqualTo(2);
+    }
+
+    @Test
     void patterns_come_from_options_or_settings_and_are_listed() throws IOException {
         Files.writeString(folder.resolve("anna/app/big.bin"), "left out");
         AgentHomes.succeed(anna, "push", "app");

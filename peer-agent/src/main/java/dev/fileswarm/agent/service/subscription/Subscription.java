@@ -41,6 +41,10 @@ public sealed interface Subscription {
             return new Live(reference, folder, storage, workload, /* attachable= */ true, paths);
         }
 
+        public Live running(WorkloadOptions commands) {
+            return new Live(reference, folder, storage, commands, attachable, paths);
+        }
+
         public Live selecting(PathSelection selected) {
             return new Live(reference, folder, storage, workload, attachable, selected);
         }

@@ -26,6 +26,7 @@ import dev.fileswarm.agent.service.subscription.BucketAccess;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.SubscriptionFields;
 import dev.fileswarm.agent.service.subscription.SubscriptionStatus;
+import dev.fileswarm.agent.service.subscription.WorkloadOptions;
 import dev.fileswarm.protocol.name.TagPattern;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -50,7 +51,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "DIR/current links to the live version, and is switched by one rename. OWNER/* follows all of an owner's artifacts,"
-                    + " each in its own subfolder. Subscribing again changes the options, checks the files, and retries after a failure.",
+                    + " each in its own subfolder. Subscribing again changes the options, checks the files, and retries after a failure. It keeps the hook, the check and --keep unless you change them.",
             "",
             "OWNER/NAME:vN pins the folder to one version, outside all rollouts, until you subscribe to a tag again."
                     + " A version that the folder keeps needs no tracker.",
@@ -69,7 +70,7 @@ import picocli.CommandLine.Spec;
         })
 @OptionGroup(
         title = "Run, reload and check a server",
-        options = "--run --check --startup-check --on-update --ready-port")
+        options = "--run --check --startup-check --on-update --no-hook --no-check --ready-port")
 @OptionGroup(title = "Time limits of the server", options = "--hook-timeout --check-timeout --drain --stop-timeout")
 @OptionGroup(title = "Use the folder in other ways", options = "--attachable --archive")
 @OptionGroup(title = "Limit what is stored", options = "--include --exclude --max-size --outside-links --no-hard-links")
@@ -124,6 +125,12 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
             description = "Run this shell command in DIR after each switch.")
     @Nullable
     String onUpdate;
+
+    @Option(names = "--no-hook", description = "Drop the hook that DIR has had so far.")
+    boolean noHook;
+
+    @Option(names = "--no-check", description = "Drop the check that DIR has had so far.")
+    boolean noCheck;
 
     @Option(
             names = "--hook-timeout",
@@ -216,6 +223,7 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
             if (keep != Subscription.DEFAULT_KEEP)
                 output().note("still keeping " + Count.of(keep, "version") + "; --keep changes that");
         }
+        subscription = withFormerWorkload(subscription, subscriptions.list());
         Subscription masked = CallerUmask.addTo(subscription, invocation());
         subscriptions.subscribe(masked);
         output().done((archive ? "archiving " : "subscribed to ") + subscription.reference() + " in "
@@ -239,6 +247,27 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
         fields.put("artifacts", statuses.stream().map(StatusRows::fields).toList());
         output().result(fields);
         return ExitStatus.OK;
+    }
+
+    /** Keeps the folder's hook and check, without which a version would count as live although nothing has loaded it. */
+    private Subscription withFormerWorkload(Subscription wanted, List<SubscriptionStatus> present) {
+        WorkloadOptions former = present.stream()
+                .filter(status -> status.folder().equals(wanted.folder())
+                        || status.subscription().folder().equals(wanted.folder()))
+                .map(status -> status.subscription().workload())
+                .filter(workload -> workload.server() == null)
+                .findFirst()
+                .orElse(WorkloadOptions.NONE);
+        if (!(wanted instanceof Subscription.Live live) || !former.judgesSwitches()) return wanted;
+        boolean keepsHook = onUpdate == null && !noHook && former.onUpdate() != null;
+        boolean keepsCheck = serving.check == null && !noCheck && former.check() != null;
+        if (keepsHook) output().note("still running the former hook; --no-hook drops it");
+        if (keepsCheck) output().note("still running the former check; --no-check drops it");
+        return live.running(new WorkloadOptions(
+                keepsHook ? former.onUpdate() : onUpdate,
+                keepsCheck ? former.check() : serving.check(),
+                /* server= */ null,
+                (hookTimeout == null && (keepsHook || keepsCheck) ? former : live.workload()).timeoutSeconds()));
     }
 
     /** Runs the server beside the home's agent, or with an agent of its own if there is none. */
@@ -278,6 +307,10 @@ public final class SubscribeCommand extends AgentCommand implements WritesFolder
     }
 
     private void requireCompatibleOptions() {
+        if (noHook && onUpdate != null)
+            throw CommandFailure.usage("--no-hook cannot be combined with --on-update", "leave one of them out");
+        if (noCheck && serving.check != null)
+            throw CommandFailure.usage("--no-check cannot be combined with --check", "leave one of them out");
         if (runsAgent() && waits)
             throw CommandFailure.usage(
                     (foreground ? "--foreground" : "--run") + " cannot be combined with --wait",
