@@ -17030,6 +17030,14 @@ components:
       type: object
       description: "Who may read a private artifact, besides its owner and writers."
       properties:
+        alsoThrough:
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              type: string
+          description: "By the name of a listed member, the listed groups that admit\
+            \ it too."
         confirmedEpoch:
           type: integer
           format: int64

@@ -38,10 +38,10 @@ class ReaderHistoryTest {
     }
 
     private static ReaderList list(long epoch, @Nullable List<Long> earlier, @Nullable Long confirmed) {
-        return new ReaderList("anna", "model", List.of(BEN), "0".repeat(32), epoch, earlier, confirmed);
+        return new ReaderList("anna", "model", List.of(BEN), "0".repeat(32), epoch, earlier, confirmed, null);
     }
 
     private static ReaderList newList(ReaderList.Reader reader) {
-        return new ReaderList("anna", "model", List.of(reader), "1".repeat(32), 1, null, null);
+        return new ReaderList("anna", "model", List.of(reader), "1".repeat(32), 1, null, null, null);
     }
 }

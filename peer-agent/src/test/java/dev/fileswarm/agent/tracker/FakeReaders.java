@@ -6,6 +6,7 @@ import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 final class FakeReaders {
     private final FakeTracker tracker;
     private final Map<List<String>, List<?>> lists = new ConcurrentHashMap<>();
+
+    /** The group of a machine, with its {@code @}. It grants nothing here. */
+    final Map<String, String> groups = new ConcurrentHashMap<>();
 
     FakeReaders(FakeTracker tracker) {
         this.tracker = tracker;
@@ -30,7 +34,14 @@ final class FakeReaders {
         List<?> readers = namesOf(owner, name).stream()
                 .map(reader -> entryOf((String) reader))
                 .toList();
+        List<?> names = namesOf(owner, name);
+        Map<String, List<String>> alsoThrough = new HashMap<>();
+        groups.forEach((machine, group) -> {
+            if (names.contains(machine) && names.contains(group)) alsoThrough.put(machine, List.of(group));
+        });
         return Map.of(
+                "alsoThrough",
+                alsoThrough,
                 "owner",
                 owner,
                 "name",

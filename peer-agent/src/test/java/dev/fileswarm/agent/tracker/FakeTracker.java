@@ -897,4 +897,9 @@ public final class FakeTracker implements AutoCloseable {
     private static List<Map<?, ?>> maps(Object list) {
         return (List<Map<?, ?>>) list;
     }
+
+    /** Only lists of readers show the group. */
+    public void putInGroup(String machine, String group) {
+        readers.groups.put(machine, "@" + group);
+    }
 }

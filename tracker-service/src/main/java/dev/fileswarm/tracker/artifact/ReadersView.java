@@ -10,6 +10,8 @@ import dev.fileswarm.tracker.peer.Peers;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 @Schema(name = "Readers", description = "Who may read a private artifact, besides its owner and writers.")
@@ -29,7 +31,10 @@ record ReadersView(
         List<Long> earlierEpochs,
 
         @Schema(description = "The epoch that the last confirmation started.") @Nullable
-        Long confirmedEpoch) {
+        Long confirmedEpoch,
+
+        @Schema(description = "By the name of a listed member, the listed groups that admit it too.") @Nullable
+        Map<String, List<String>> alsoThrough) {
 
     @Schema(name = "Reader")
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -60,6 +65,14 @@ record ReadersView(
                                 ? !peers.hasMemberIn(reader.name().substring(1))
                                 : named.stream().noneMatch(reader::admits)))
                 .toList();
+        Map<String, List<String>> alsoThrough = new TreeMap<>();
+        for (PeerInfo member : named) {
+            List<String> groups = list.readers().stream()
+                    .filter(reader -> reader.isGroup() && reader.admits(member))
+                    .map(Reader::name)
+                    .toList();
+            if (!groups.isEmpty()) alsoThrough.put(member.name().value(), groups);
+        }
         return new ReadersView(
                 id.owner().value(),
                 id.name().value(),
@@ -67,6 +80,7 @@ record ReadersView(
                 list.salt(),
                 list.epoch(),
                 list.earlierEpochs(),
-                list.confirmedEpoch());
+                list.confirmedEpoch(),
+                alsoThrough.isEmpty() ? null : alsoThrough);
     }
 }

@@ -102,6 +102,20 @@ class ReadersTest {
     }
 
     @Test
+    void the_list_names_the_listed_groups_of_a_listed_member() {
+        String group = "@" + ben.name();
+        assertThat(setReaders(ben.name(), group).at("/alsoThrough/" + ben.name() + "/0"))
+                .isNull();
+
+        operator()
+                .send("PUT", "/api/v1/members/" + ben.name() + "/groups/" + ben.name(), null)
+                .is(204);
+
+        assertThat(setReaders(ben.name(), "@empty", group).at("/alsoThrough/" + ben.name() + "/0"))
+                .isEqualTo(group);
+    }
+
+    @Test
     void the_next_holder_of_a_readers_name_must_be_added_again() {
         setReaders(ben.name());
         ben.api().delete("/api/v1/peers/" + ben.name()).is(204);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch increases when a member loses access
  * @param earlierEpochs the last epochs before it, newest first
  * @param confirmedEpoch the epoch that the owner's last confirmation started
+ * @param alsoThrough by the name of a listed machine, the listed groups that it is in
  */
 @NullMarked
 public record ReaderList(
@@ -26,7 +27,8 @@ public record ReaderList(
         String salt,
         long epoch,
         @Nullable List<Long> earlierEpochs,
-        @Nullable Long confirmedEpoch) {
+        @Nullable Long confirmedEpoch,
+        @Nullable Map<String, List<String>> alsoThrough) {
     /**
      * A machine, or a group after {@code @}.
      *
@@ -44,7 +46,18 @@ public record ReaderList(
         Required.field("name", name);
         Required.field("readers", readers);
         Required.field("salt", salt);
+        if (alsoThrough != null) alsoThrough.values().forEach(groups -> Required.field("alsoThrough", groups));
         if (earlierEpochs != null) earlierEpochs.forEach(earlier -> Required.field("earlierEpochs", earlier));
+    }
+
+    /** The listed groups that a listed machine is in. */
+    public List<String> groupsOf(String machine) {
+        return alsoThrough == null
+                ? List.of()
+                : alsoThrough.entrySet().stream()
+                        .filter(entry -> entry.getKey().equalsIgnoreCase(machine))
+                        .flatMap(entry -> entry.getValue().stream())
+                        .toList();
     }
 
     public Scope scope() {

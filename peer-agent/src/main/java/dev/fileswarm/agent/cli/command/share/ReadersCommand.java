@@ -138,14 +138,16 @@ public final class ReadersCommand extends Command {
     /** Fails if the removal would leave a named reader its access, or if a name seems to be mistyped. */
     private static void requireEndOfAccess(AgentService agent, Reference artifact, List<String> named)
             throws IOException, AgentException, InterruptedException {
-        Optional<List<String>> listed = agent.readers().findNames(artifact);
-        if (listed.isEmpty()) return; // the removal says that the artifact is public
+        ReaderList list = agent.readers().find(artifact).orElse(null);
+        if (list == null) return; // the removal says that the artifact is public
+        List<String> listed =
+                list.readers().stream().map(ReaderList.Reader::name).toList();
         agent.readers().checkReplace(artifact, named);
         List<String> writers = agent.trees().writers(artifact).stream()
                 .filter(writer -> !writer.removed())
                 .map(ArtifactWriter::name)
                 .toList();
-        List<String> groups = listed.get().stream()
+        List<String> groups = listed.stream()
                 .filter(reader -> reader.startsWith("@") && named.stream().noneMatch(reader::equalsIgnoreCase))
                 .toList();
         for (String reader : named) {
@@ -153,7 +155,13 @@ public final class ReadersCommand extends Command {
                 throw CommandFailure.usage(
                         reader + " is a writer of " + artifact + ", and writers can always read it",
                         Advice.of("first run: ").command("writers " + ShellWord.of(artifact) + " remove " + reader));
-            if (!groups.isEmpty() && listed.get().stream().noneMatch(reader::equalsIgnoreCase))
+            List<String> through =
+                    list.groupsOf(reader).stream().filter(groups::contains).toList();
+            if (!through.isEmpty())
+                throw CommandFailure.usage(
+                        reader + " would still read " + artifact + " through " + String.join(" and ", through),
+                        "remove that group too, or first have the operator take the machine out of it");
+            if (!groups.isEmpty() && listed.stream().noneMatch(reader::equalsIgnoreCase))
                 throw CommandFailure.usage(
                         reader + " is not on the list, and may read " + artifact + " through "
                                 + String.join(" or ", groups),

@@ -59,6 +59,20 @@ class EndingAccessTest {
     }
 
     @Test
+    void a_machine_that_would_still_read_through_a_group_is_removed_only_with_it() {
+        homes.tracker().putInGroup("ben", "lab");
+        succeed(anna, "readers", "data", "add", "ben", "dora", "@lab");
+
+        var ran = anna.run("readers", "data", "remove", "dora", "Ben");
+
+        assertThat(ran.status()).isEqualTo(2);
+        assertThat(ran.err()).contains("would still read anna/data through @lab");
+        assertThat(anna.run("readers", "data").out()).contains("ben", "dora");
+        succeed(anna, "readers", "data", "remove", "dora");
+        succeed(anna, "readers", "data", "remove", "ben", "@lab");
+    }
+
+    @Test
     void a_removal_can_be_repeated_but_not_mistyped() {
         succeed(anna, "readers", "notes", "add", "ben", "dora");
 
