@@ -33,8 +33,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -292,6 +294,23 @@ public final class Shares implements AutoCloseable {
     /** The folders whose new files are offered. */
     public List<Path> watchedFolders() {
         return watched.stream().map(Map.Entry::getKey).toList();
+    }
+
+    /** The offered files that lie in no watched folder. */
+    public Set<Path> unwatchedOffers() {
+        List<Path> folders = watchedFolders();
+        return sharedFiles.listWithAway().stream()
+                .filter(SharedEntry::isOffered)
+                .map(SharedEntry::path)
+                .filter(file -> folders.stream().noneMatch(file::startsWith))
+                .collect(Collectors.toSet());
+    }
+
+    /** Withdraws the other offers in a folder, except those that a watch still covers. */
+    public void withdrawAllBut(Set<Path> kept, Path folder) {
+        for (Path file : unwatchedOffers()) {
+            if (file.startsWith(folder) && !kept.contains(file)) sharedFiles.withdraw(file, Reason.WITHDRAWN);
+        }
     }
 
     /** Ends the last watch of a folder. Its files stay offered. */

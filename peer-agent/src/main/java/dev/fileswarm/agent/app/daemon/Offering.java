@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.offer.OfferReport;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,6 +22,18 @@ record Offering(Shares shares, OfferReview review, DuplicateIdentity duplicate) 
         OfferReport report = shares.offer(request, files -> review.enforce(request, files), listener);
         duplicate.awaitWarning().ifPresent(warning -> listener.on(new AgentEvent.Note(warning)));
         return report;
+    }
+
+    /** Like {@link #seed}, in an agent that outlives the caller. An interrupt also withdraws the files that the seed has offered. */
+    void seedUntilInterrupted(OfferRequest request, CountDownLatch stop, SeedListener listener)
+            throws AgentException, IOException, InterruptedException {
+        Set<Path> before = shares.unwatchedOffers();
+        try {
+            seed(request, stop, listener);
+        } finally {
+            // An agent that stops keeps its offers for its next start.
+            if (stop.getCount() > 0) request.paths().forEach(folder -> shares.withdrawAllBut(before, Path.of(folder)));
+        }
     }
 
     /** Watches the folder until the agent stops or the caller is interrupted. */

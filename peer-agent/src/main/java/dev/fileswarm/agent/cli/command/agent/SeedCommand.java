@@ -4,7 +4,6 @@ import dev.fileswarm.agent.app.daemon.Agent;
 import dev.fileswarm.agent.app.localapi.AgentEndedException;
 import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
-import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.AllowOption;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.home.Tilde;
@@ -14,7 +13,6 @@ import dev.fileswarm.agent.cli.process.ExitStatus;
 import dev.fileswarm.agent.cli.values.MissingPath;
 import dev.fileswarm.agent.cli.values.Names;
 import dev.fileswarm.agent.content.tree.RealPaths;
-import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.event.AgentEvent;
@@ -84,11 +82,8 @@ public final class SeedCommand extends AgentCommand {
                     "the agent of " + peer + " is already running, and keeps its name and address",
                     Advice.of("omit --name and --bind, or first run: ").command("stop"));
         }
-        output().note(Advice.of(
-                        "the running agent serves these files to every machine, also after Ctrl-C; to end that: ")
-                .command("withdraw " + ShellWord.of(seeded.toString())));
         try {
-            seed(agent().start());
+            seed(agent().start()::seed);
         } catch (AgentEndedException e) {
             if (!isSeeding) throw e;
         }
@@ -99,10 +94,14 @@ public final class SeedCommand extends AgentCommand {
 
     @Override
     protected void started(Agent agent) throws AgentException, IOException, InterruptedException {
-        seed(agent);
+        seed(agent::seedUntilStopped);
     }
 
-    private void seed(AgentService agent) throws AgentException, IOException, InterruptedException {
+    private interface Seeding {
+        void run(OfferRequest request, SeedListener listener) throws AgentException, IOException, InterruptedException;
+    }
+
+    private void seed(Seeding seeding) throws AgentException, IOException, InterruptedException {
 
         AgentReporter reporter = new AgentReporter(output());
         SeedListener listener = new SeedListener() {
@@ -122,7 +121,7 @@ public final class SeedCommand extends AgentCommand {
                 new OfferRequest(List.of(seeded.toString()), null, null, /* sha1= */ false, /* watch= */ true);
         new Confirmation(invocation())
                 .reviewed("Offer anyway?", allow.allowed(surroundings(), List.of(seeded)), allowed -> {
-                    agent.seed(request.allowing(allowed), listener);
+                    seeding.run(request.allowing(allowed), listener);
                     return allowed;
                 });
     }

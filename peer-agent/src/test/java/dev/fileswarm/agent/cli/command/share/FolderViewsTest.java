@@ -100,6 +100,24 @@ class FolderViewsTest {
     }
 
     @Test
+    void an_interrupted_seed_withdraws_what_it_has_offered() throws Exception {
+        Path shared = new TestTree().file("first", "1").file("kept", "k").writeFolder(folder.resolve("shared"));
+        for (String name : List.of("first", "kept"))
+            Files.setLastModifiedTime(shared.resolve(name), FileTime.fromMillis(0));
+        succeed(anna, "offer", shared.resolve("kept").toString());
+        Thread seed = Thread.ofVirtual().start(() -> anna.run("seed", shared.toString()));
+        await().until(() -> homes.tracker().offersOf("anna").size() == 2);
+        Files.writeString(shared.resolve("second"), "2");
+        await().until(() -> homes.tracker().offersOf("anna").size() == 3);
+
+        seed.interrupt();
+        seed.join();
+
+        await().until(() -> homes.tracker().offersOf("anna").size() == 1);
+        assertThat(anna.run("shares").out()).contains("kept").doesNotContain("first", "second");
+    }
+
+    @Test
     void seed_works_beside_a_running_agent_and_ends_with_it() throws Exception {
         Path shared = new TestTree().file("first", "1").writeFolder(folder.resolve("shared"));
         Files.setLastModifiedTime(shared.resolve("first"), FileTime.fromMillis(0));
@@ -111,7 +129,6 @@ class FolderViewsTest {
 
         homes.stop(anna);
         assertThat(seed.get().status()).as(seed.get().err()).isZero();
-        assertThat(seed.get().err()).contains("also after Ctrl-C");
         assertThat(seed.get().out()).contains("seeding " + shared.toRealPath(), "no longer watched");
     }
 
