@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -209,6 +210,7 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
     private static void sendEntry(Exchange exchange, OpenTree tree, String path, Instant modified)
             throws AgentException, IOException, InterruptedException {
         TreeEntry entry = tree.follow(path).orElse(null);
+        Optional<LinkNote> note = entry == null ? LinkNote.at(tree, path) : Optional.empty();
         if (entry instanceof TreeEntry.File && exchange.asksFor("tar")) {
             throw notAFolder(exchange.path().subList(0, exchange.path().size() - 1));
         }
@@ -216,6 +218,8 @@ public record ArtifactsRoute(ArtifactReader reader, ListingClient listings, Modi
             tree.send(exchange, file, modified);
         } else if (entry instanceof TreeEntry.Folder folder) {
             new TreeFolder(tree, folder, modified).send(exchange);
+        } else if (note.isPresent() && !exchange.hasTrailingSlash()) {
+            note.get().send(exchange, modified);
         } else {
             String missing = exchange.hasTrailingSlash() ? " has no folder " : " has no file ";
             throw ErrorCode.FILE_NOT_FOUND.exception(tree.version().reference() + missing + TreePaths.quote(path), "");

@@ -14,7 +14,8 @@ record TreeFolder(OpenTree tree, TreeEntry.Folder folder, Instant modified) {
     void send(Exchange exchange) throws AgentException, IOException, InterruptedException {
         Optional<String> format = exchange.format();
         if (format.isEmpty() || exchange.asksFor("json")) {
-            new ServedFolder(tree.version(), modified, this::children, this::find).send(exchange);
+            ServedFolder.Children children = exchange.isPropfind() ? this::childrenWithNotes : this::children;
+            new ServedFolder(tree.version(), modified, children, this::find).send(exchange);
         } else if (exchange.asksFor("tar")) {
             tree.sendTar(exchange, folder, modified);
         } else if (exchange.asksFor("zip")) {
@@ -35,6 +36,13 @@ record TreeFolder(OpenTree tree, TreeEntry.Folder folder, Instant modified) {
 
     private Stream<Row> children() {
         return tree.index().children(folder.path()).map(this::row);
+    }
+
+    private Stream<Row> childrenWithNotes() {
+        return tree.index()
+                .children(folder.path())
+                .map(entry ->
+                        LinkNote.of(tree, entry).map(note -> note.row(modified)).orElseGet(() -> row(entry)));
     }
 
     private Row row(TreeEntry entry) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * A folder of a tree as a ZIP archive. It holds what a client could download one by one: a symbolic link to a file becomes a copy,
- * which every system can unpack, and other links are left out.
+ * which every system can unpack, and any other link becomes a {@link LinkNote}.
  *
  * @param name of the archive and of its top folder
  */
@@ -31,24 +31,38 @@ record ZipDownload(OpenTree tree, TreeEntry.Folder folder, String name, Instant 
         copyFiles(zip);
         for (Iterator<TreeEntry.File> copies = linkedFiles().iterator(); copies.hasNext(); )
             tree.copy(copies.next(), zip::write);
+        for (Iterator<LinkNote> notes = notes().iterator(); notes.hasNext(); )
+            zip.write(notes.next().bytes());
         zip.finish();
     }
 
     private Iterator<ZipWriter.Entry> entries() {
         Stream<TreeEntry> own = Stream.concat(Stream.of(folder), tree.index().descendants(folder.path()));
-        return Stream.concat(own, linkedFiles())
+        Stream<ZipWriter.Entry> copied = Stream.concat(own, linkedFiles())
                 .filter(entry -> !(entry instanceof TreeEntry.Link))
-                .map(this::entryOf)
-                .iterator();
+                .map(this::entryOf);
+        Stream<ZipWriter.Entry> noted = notes().map(note ->
+                ZipWriter.Entry.file(nameOf(note.path()), note.bytes().remaining(), /* isExecutable= */ false));
+        return Stream.concat(copied, noted).iterator();
     }
 
     private ZipWriter.Entry entryOf(TreeEntry entry) {
-        String path = ZipNames.of(name, _ -> false);
-        if (!entry.equals(folder))
-            path += "/" + ZipNames.of(TreePaths.relative(entry.path(), folder.path()), this::has);
+        String path = nameOf(entry.path());
         return entry instanceof TreeEntry.File file
                 ? ZipWriter.Entry.file(path, file.sizeBytes(), file.isExecutable())
                 : ZipWriter.Entry.folder(path);
+    }
+
+    private String nameOf(String path) {
+        String top = ZipNames.of(name, _ -> false);
+        return path.equals(folder.path())
+                ? top
+                : top + "/" + ZipNames.of(TreePaths.relative(path, folder.path()), this::has);
+    }
+
+    private Stream<LinkNote> notes() {
+        return descendants(TreeEntry.Link.class)
+                .mapMulti((link, notes) -> LinkNote.of(tree, link).ifPresent(notes));
     }
 
     private boolean has(String path) {

@@ -228,9 +228,36 @@ class GatewayGuestsTest {
                         "docs/empty/", "",
                         "docs/large", LARGE,
                         "docs/near", "granted",
+                        "docs/outer.symlink.txt",
+                                "\"outer\" is a symbolic link to \"../z\". To get the link itself, download the folder as tar.\n",
                         "docs/zero", ""));
         assertThat(header(gateway.head(url), "Content-Length")).isEqualTo(Integer.toString(archive.length));
         assertThat(unzip(gateway.get(url.replace("?", "empty/?")).body())).containsOnlyKeys("empty/");
+    }
+
+    @Test
+    void namesALinkToAFolderInAnArchiveAndOnADrive() throws Exception {
+        Path runs = new TestTree()
+                .link("best", "run-7")
+                .file("best.symlink.txt", "namesake")
+                .link("last", "run-7")
+                .folder("run-7")
+                .file("run-7/weights", "7")
+                .writeFolder(folder.resolve("runs"));
+        agents.push(runs, "runs");
+        String link = linkTo("anna/runs");
+
+        Map<String, String> archive = unzip(gateway.get(link + "?format=zip").body());
+
+        assertThat(archive).containsEntry("runs/best.symlink.txt", "namesake");
+        assertThat(archive.get("runs/last.symlink.txt")).contains("symbolic link to \"run-7\"");
+        assertThat(values("href", propfind(link, "1", ""))).doesNotHaveDuplicates();
+        for (String name : List.of("last.symlink.txt", "best.symlink.txt.symlink.txt")) {
+            assertThat(values("href", propfind(link, "1", ""))).contains("/team" + link + name);
+            assertThat(get(link + name).body()).isEqualTo(archive.get("runs/" + name));
+        }
+        assertThat(get(link + "run-7.symlink.txt").statusCode()).isEqualTo(404);
+        assertThat(get(link + "last.symlink.txt.symlink.txt").statusCode()).isEqualTo(404);
     }
 
     @Test
@@ -302,7 +329,7 @@ class GatewayGuestsTest {
         assertThat(values("href", propfind(link + "deep", "1", "")))
                 .containsExactly(deep, deep + "R%C3%A9sum%C3%A9.txt");
         assertThat(values("href", propfind(link, "0", ""))).containsExactly("/team" + link);
-        assertThat(values("href", propfind(link, "1", ""))).hasSize(7).noneMatch(href -> href.endsWith("outer"));
+        assertThat(values("href", propfind(link, "1", ""))).hasSize(8).noneMatch(href -> href.endsWith("outer"));
         assertThat(values("href", propfind("/", "1", "")))
                 .containsExactly("/team/", "/team/artifacts/", "/team/files/");
     }
