@@ -11,16 +11,23 @@ import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import dev.fileswarm.agent.tracker.artifact.TagHistory;
+import dev.fileswarm.agent.tracker.http.Page;
 import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.protocol.content.TreeId;
 import dev.fileswarm.protocol.name.ArtifactName;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Phase;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +91,25 @@ final class GoodVersions {
         return candidates.stream()
                 .filter(candidate -> included.contains(candidate.number()))
                 .toList();
+    }
+
+    /** The versions whose trees the tag has left by a rollback, and has not had since. They are unverified, and among the newest. */
+    List<ArtifactVersion> rolledBack(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
+        TagHistory history = tracker.rollouts().history(owner, name, tag);
+        if (history.moves().stream().noneMatch(history::isRolledBack)) return List.of();
+        Map<Long, SignedVersion> versions = new HashMap<>();
+        tracker.artifacts()
+                .versions(owner, name, null, Page.MAX_LIMIT)
+                .items()
+                .forEach(version -> versions.put(version.number(), version));
+        Set<TreeId> later = new HashSet<>();
+        List<ArtifactVersion> rolledBack = new ArrayList<>();
+        for (TagHistory.Move move : history.moves()) {
+            SignedVersion version = versions.get(move.version());
+            if (version != null && later.add(version.tree()) && history.isRolledBack(move))
+                rolledBack.add(ArtifactVersion.of(version));
+        }
+        return rolledBack;
     }
 
     /** The versions that rollbacks up to this move have undone. */

@@ -13,11 +13,14 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.artifact.SignedTag;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
 import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.MoveAttributes;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes versions and moves tags, as the owner or a writer. A reference without an owner means this peer's artifact. Thread-safe. */
@@ -121,6 +124,19 @@ public final class TagMoves {
             WriteAccess artifact = access(source);
             return ArtifactVersion.of(resolver.target(artifact.owner(), artifact.name(), source.selector()));
         });
+    }
+
+    /** The versions whose trees the target's tag has left by a rollback, and has not had since. None for a new tag. */
+    public List<ArtifactVersion> rolledBack(PushTarget target) throws AgentException, IOException {
+        Reference reference = calls.withOwner(target.reference());
+        try {
+            return goodVersions.rolledBack(calls.ownerOf(reference), reference.name(), target.tag());
+        } catch (TrackerException e) {
+            if (e instanceof TrackerProblemException problem
+                    && (problem.is(ProblemCode.TAG_NOT_FOUND) || problem.is(ProblemCode.ARTIFACT_NOT_FOUND)))
+                return List.of();
+            throw calls.explain(e, reference);
+        }
     }
 
     /** The version that {@link #rollBack} would move a tag to. */

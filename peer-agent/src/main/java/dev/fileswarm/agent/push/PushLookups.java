@@ -1,6 +1,7 @@
 package dev.fileswarm.agent.push;
 
 import dev.fileswarm.agent.artifact.TagMoves;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.download.FetchHandle;
@@ -24,6 +25,7 @@ final class PushLookups {
     private final long startNanos = System.nanoTime();
     private final Lookup<Optional<SignedVersion>> current;
     private final Lookup<List<Quota>> quotas;
+    private final Lookup<List<ArtifactVersion>> rolledBack;
     private final FetchHandle<TagMoves.Permit> permit;
     private final FetchHandle<Optional<String>> salt;
 
@@ -42,6 +44,7 @@ final class PushLookups {
             FetchHandle.Task<Optional<String>> salt) {
         this.current = new Lookup<>(_ -> TrackerProblems.explaining(() -> Optional.ofNullable(tags.current(target))));
         this.quotas = new Lookup<>(_ -> quotas.read());
+        this.rolledBack = new Lookup<>(_ -> moves.rolledBack(target));
         this.permit = ask(_ -> moves.requireWritable(target));
         this.salt = ask(salt);
     }
@@ -54,6 +57,10 @@ final class PushLookups {
     @Nullable
     SignedVersion current() throws AgentException, IOException, InterruptedException {
         return fresh(current).orElse(null);
+    }
+
+    List<ArtifactVersion> rolledBack() throws AgentException, IOException, InterruptedException {
+        return fresh(rolledBack);
     }
 
     List<Quota> quotas() throws AgentException, IOException, InterruptedException {

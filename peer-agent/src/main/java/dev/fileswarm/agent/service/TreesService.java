@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.artifact.PruneReport;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.artifact.ResolvedVersion;
 import dev.fileswarm.agent.service.artifact.SyncPreview;
 import dev.fileswarm.agent.service.artifact.SyncRequest;
@@ -114,6 +115,9 @@ public interface TreesService {
 
     /** Returns the reference of the version that {@link #rollBack} would choose. */
     Reference rollbackTarget(RolloutRequest request, boolean further) throws AgentException, IOException;
+
+    /** Returns the versions whose trees the target's tag has left by a rollback, and has not had since. */
+    List<ArtifactVersion> rolledBack(PushTarget target) throws AgentException, IOException;
 
     /** Like {@link #rollBack}, but fails with {@code rollout-superseded} unless the tag's last move has this counter. */
     TagChange undoMove(Reference artifact, Reference.Tag tag, long counter)

@@ -213,6 +213,11 @@ record Trees(
     }
 
     @Override
+    public List<ArtifactVersion> rolledBack(PushTarget target) throws AgentException, IOException {
+        return artifacts.moves().rolledBack(target);
+    }
+
+    @Override
     public TagChange undoMove(Reference artifact, Reference.Tag tag, long counter)
             throws AgentException, IOException, InterruptedException {
         return artifacts.moves().undoMove(artifact, tag, counter);

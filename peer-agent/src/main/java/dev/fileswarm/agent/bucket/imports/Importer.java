@@ -16,6 +16,7 @@ import dev.fileswarm.agent.service.artifact.PushReport;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
 import dev.fileswarm.agent.service.artifact.PushTarget;
+import dev.fileswarm.agent.service.artifact.RollbackGuard;
 import dev.fileswarm.agent.service.artifact.TagChange;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
@@ -23,6 +24,7 @@ import dev.fileswarm.agent.service.review.Finding.Kind;
 import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.service.rollout.RolloutRequest;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -47,6 +49,7 @@ public final class Importer {
     private final Path importsFolder;
     private final Path storeFolder;
     private final List<String> allowed;
+    private final PathSelection patterns;
     private final ImportListener listener;
 
     /**
@@ -63,6 +66,7 @@ public final class Importer {
             Path storeFolder,
             List<String> allowed,
             List<String> readers,
+            PathSelection patterns,
             ImportListener listener) {
 
         this.trees = agent.trees();
@@ -72,6 +76,7 @@ public final class Importer {
         this.importsFolder = importsFolder;
         this.storeFolder = storeFolder;
         this.allowed = allowed;
+        this.patterns = patterns;
         this.listener = listener;
     }
 
@@ -114,6 +119,11 @@ public final class Importer {
                 .allowed(allowed);
     }
 
+    /** Starts the review of the command's patterns. */
+    public ImportSelection reviewSelection() {
+        return new ImportSelection(patterns, allowed);
+    }
+
     /** Refuses to let every machine read a source that has its own readers. */
     public void reviewPrivateSource(String text) throws Refusal {
         Review review = new Review(allowed);
@@ -143,10 +153,13 @@ public final class Importer {
         }
     }
 
-    /** Moves the target's tag to an earlier import that has all wanted files. They have passed a review already. */
+    /** Moves the target's tag to an earlier import that has all wanted files. They have passed a review, but may have been rolled back since. */
     public TagChange reuse(EarlierImports.Snapshot snapshot, PushTarget target)
             throws AgentException, IOException, InterruptedException {
 
+        Review review = new Review(allowed);
+        RollbackGuard.check(review, snapshot.version().tree(), trees.rolledBack(target));
+        review.enforce("imported");
         TagChange change = move(target.tag(), snapshot.version(), target.strategy());
         if (!readers.isEmpty()) readerLists.replace(artifactOf(target).latest(), readers);
         TagChange.warningAbout(change.superseded()).ifPresent(listener::warn);

@@ -2,11 +2,17 @@ package dev.fileswarm.agent.folder.working;
 
 import dev.fileswarm.agent.artifact.Lineage;
 import dev.fileswarm.agent.base.text.Advice;
+import dev.fileswarm.agent.content.tree.EntryPair;
+import dev.fileswarm.agent.content.tree.TreeEntry;
+import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.MisspeltPatterns;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
+import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.content.tree.scan.ScanSummary;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
+import dev.fileswarm.agent.service.artifact.RollbackGuard;
 import dev.fileswarm.agent.service.artifact.ShrinkGuard;
 import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.error.AgentException;
@@ -15,12 +21,19 @@ import dev.fileswarm.agent.service.review.Refusal;
 import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.agent.tracker.artifact.SignedVersion;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** All checks of one push, whoever has started it. Not thread-safe. */
 public final class PushReview {
+    /** Asks the tracker for the tag's versions that were rolled back. */
+    public interface Rollbacks {
+        List<ArtifactVersion> find() throws AgentException, IOException, InterruptedException;
+    }
+
     private final PushRequest request;
+    private final Rollbacks rollbacks;
     private final Disclosure disclosure;
     private final TagComparison comparison;
     private final Allowances allowances;
@@ -29,7 +42,8 @@ public final class PushReview {
     private Lineage base = Lineage.NONE;
     private long comparedVersion;
 
-    public PushReview(Disclosure disclosure, TagComparison comparison) throws IOException {
+    public PushReview(Disclosure disclosure, TagComparison comparison, Rollbacks rollbacks) throws IOException {
+        this.rollbacks = rollbacks;
         this.request = disclosure.request();
         this.disclosure = disclosure;
         this.comparison = comparison;
@@ -54,6 +68,7 @@ public final class PushReview {
             disclosure.findPrivateFiles(review, isPrivate, isSync);
             disclosure.findNestedCopy(review);
             disclosure.findLeftOutFiles(review);
+            findMisspeltIgnoreLines();
             if (isPrivate && (current == null || !request.readers().isEmpty() || scan.isSingleFile()))
                 publicAlready = disclosure.ofPublicFiles();
             if (current == null && request.has(Flag.DEFAULT_NAME))
@@ -63,6 +78,7 @@ public final class PushReview {
             base = compareWith(replaced);
         }
 
+        findRolledBackFiles(replaced);
         if (isWatched) scan = scan.withLateChanges(PathSample.NONE);
         // The readers have the files of the base already, unless its version was taken back.
         boolean hasPublishedBase = replaced != null && (isSync || folder().isBuiltOnBy(replaced));
@@ -71,6 +87,32 @@ public final class PushReview {
         // A sync counts its deletions by itself, and a new checkpoint may replace several, or lack the optimizer's
         // state.
         ShrinkGuard.check(review, request, scan, current, /* mayShrink= */ isSync || folder().hasNewWeights());
+    }
+
+    /** Looks only at new paths, since the readers have the others already. */
+    private void findMisspeltIgnoreLines() throws IOException {
+        MisspeltPatterns lines = MisspeltPatterns.ofIgnoreFile(folder().path());
+        if (!lines.hasCandidates()) return;
+        folder().changes()
+                .filter(ScannedFolder::isNew)
+                .map(EntryPair::any)
+                .forEach(entry -> lines.see(entry.path(), entry instanceof TreeEntry.Folder, /* isAffected= */ true));
+        lines.foundIn(folder().path())
+                .forEach((line, meant) -> review.add(
+                        Kind.NAME,
+                        PathSample.NONE.with(meant),
+                        names -> "the line " + TreePaths.quote(line) + " of " + ScanOptions.IGNORE_FILE
+                                + " matches nothing, and " + names + " would be published",
+                        Advice.of("correct that line")));
+    }
+
+    /** A rollback changes a synced folder too, so only an edit brings the files back there. */
+    private void findRolledBackFiles(@Nullable ArtifactVersion current)
+            throws AgentException, IOException, InterruptedException {
+        if (current != null
+                && !current.tree().equals(folder().tree())
+                && SyncMark.in(request.attributes()) == SyncMark.NONE)
+            RollbackGuard.check(review, folder().tree(), rollbacks.find());
     }
 
     /** Fileswarm has set the modes of an import and of a piped file, and a hub's files are no secrets of this machine. */
@@ -94,6 +136,7 @@ public final class PushReview {
     public void enforceAgainst(ArtifactVersion current) throws AgentException, IOException, InterruptedException {
         if (current.number() == comparedVersion || request.has(Flag.MOVE)) return;
         compareWith(current);
+        findRolledBackFiles(current);
         enforce();
     }
 

@@ -7,6 +7,7 @@ import dev.fileswarm.agent.bucket.imports.EarlierImports;
 import dev.fileswarm.agent.bucket.imports.ImportFolder;
 import dev.fileswarm.agent.bucket.imports.ImportListener;
 import dev.fileswarm.agent.bucket.imports.ImportReport;
+import dev.fileswarm.agent.bucket.imports.ImportSelection;
 import dev.fileswarm.agent.bucket.imports.Importer;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
@@ -53,6 +54,9 @@ public final class HubImport {
                     // An import that was uploaded to the hub has a listing, which the new one replaces.
                     .filter(file -> !file.path().equals(CommitListing.PATH))
                     .toList();
+            ImportSelection review = importer.reviewSelection();
+            files.forEach(file -> review.see(file.path()));
+            review.enforce();
             Optional<EarlierImports.Snapshot> same = earlier.snapshots().stream()
                     .filter(snapshot -> Provenance.isImportOf(snapshot.version(), repository, commit))
                     .findFirst();

@@ -32,6 +32,8 @@ public record Finding(Kind kind, String text, String remedy, String option) {
         EMPTY(ErrorCode.EMPTY_PUSH),
         /** The push drops another writer's changes. */
         STALE(ErrorCode.NOT_CURRENT),
+        /** The files are those of a version that a rollback has taken back. */
+        ROLLBACK(ErrorCode.UNSAFE_PUSH),
         /** The folder has a copy of its own artifact inside. */
         NESTED(ErrorCode.UNSAFE_PUSH),
         /** The files would get a name that the user hardly means. */

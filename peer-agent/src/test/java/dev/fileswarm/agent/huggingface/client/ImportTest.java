@@ -102,6 +102,29 @@ class ImportTest {
     }
 
     @Test
+    void a_misspelt_pattern_stops_the_import_before_its_download() {
+        assertThat(run("", "--exclude", "modle.bin").err())
+                .contains("matches nothing", "\"model.bin\"", "--allow name");
+        assertThat(run("", "--include", "*.bin", "--include", "confg.json").err())
+                .contains("matches nothing", "\"config.json\"");
+        assertThat(anna.run("versions", artifact).status()).isNotZero();
+
+        imported("", "--exclude", "README.md", "--exclude", "onnx/", "--exclude", "config.jsonl");
+        imported("", "--exclude", "modle.bin", "--allow", "name");
+    }
+
+    @Test
+    void a_commit_that_was_rolled_back_is_imported_again_only_on_request() {
+        imported("");
+        hub.commit(repository, "main", Map.of("config.json", "[]", "model.bin", "broken"));
+        imported("");
+        succeed(anna, "rollback", artifact);
+
+        assertThat(run("").err()).contains(artifact + ":v2", "--allow rollback");
+        imported("", "--allow", "rollback");
+    }
+
+    @Test
     void a_second_import_of_a_commit_only_moves_the_tag() {
         imported("@" + commit);
 

@@ -8,6 +8,7 @@ import dev.fileswarm.agent.bucket.imports.EarlierImports;
 import dev.fileswarm.agent.bucket.imports.ImportFolder;
 import dev.fileswarm.agent.bucket.imports.ImportProgress;
 import dev.fileswarm.agent.bucket.imports.ImportReport;
+import dev.fileswarm.agent.bucket.imports.ImportSelection;
 import dev.fileswarm.agent.bucket.imports.Importer;
 import dev.fileswarm.agent.bucket.s3.ObjectStore;
 import dev.fileswarm.agent.content.store.StoreException;
@@ -81,10 +82,12 @@ public record BucketImport(Importer importer, ObjectStore store, BucketPath sour
 
     private Result download(ImportFolder folder, List<Path> snapshots)
             throws AgentException, IOException, InterruptedException {
-        PrefixListing listing = PrefixListing.read(store, source, filter);
+        ImportSelection review = importer.reviewSelection();
+        PrefixListing listing = PrefixListing.read(store, source, filter, review::see);
+        review.enforce();
         try {
             long receivedBytes = new PrefixDownload(store, listing, folder, snapshots, importer.listener()).run();
-            if (PrefixListing.read(store, source, filter).selectsSameAs(listing)) {
+            if (PrefixListing.read(store, source, filter, _ -> {}).selectsSameAs(listing)) {
                 String message = source.toString().length() > MAX_MESSAGE_LENGTH ? "" : source.toString();
                 return new Result(
                         new Draft(
@@ -118,6 +121,9 @@ public record BucketImport(Importer importer, ObjectStore store, BucketPath sour
             if (sizes.isEmpty() && !filter.selectsAll())
                 throw ErrorCode.OBJECT_NOT_FOUND.exception(
                         "no file of " + source + " matches the patterns", "check --include and --exclude");
+            ImportSelection review = importer.reviewSelection();
+            index.files().forEach(file -> review.see(file.path()));
+            review.enforce();
             folder.prepare(sizes);
             long receivedBytes = archived.restoreFiles(
                     index,

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,8 +39,8 @@ record PrefixListing(BucketPath folder, NavigableMap<String, File> files, Set<St
 
     private static final Pattern MARKER_SUFFIX = Pattern.compile("(^|/|_\\$folder\\$)\\z");
 
-    /** Lists a prefix, or the one object that has the prefix as its key. */
-    static PrefixListing read(ObjectStore store, BucketPath source, PathFilter filter)
+    /** Lists a prefix, or the one object that has the prefix as its key. {@code seen} gets the omitted files too. */
+    static PrefixListing read(ObjectStore store, BucketPath source, PathFilter filter, Consumer<String> seen)
             throws AgentException, IOException, InterruptedException {
         NavigableMap<String, File> files = new TreeMap<>();
         Set<String> marked = new HashSet<>();
@@ -52,6 +53,7 @@ record PrefixListing(BucketPath folder, NavigableMap<String, File> files, Set<St
                     marked.add(path);
                 return;
             }
+            seen.accept(entry.name());
             if (!filter.selects(entry.name(), /* isFolder= */ false)) {
                 omitted.incrementAndGet();
                 return;

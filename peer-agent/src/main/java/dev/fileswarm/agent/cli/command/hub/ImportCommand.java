@@ -37,6 +37,7 @@ import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.event.AgentEvent;
+import dev.fileswarm.agent.service.subscription.PathSelection;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
@@ -173,6 +174,7 @@ public final class ImportCommand extends Command {
                     home().file(HomeFile.STORE),
                     allowed,
                     readers.readers(),
+                    new PathSelection(patterns.include(), patterns.exclude()),
                     new Reporter(output()));
             return task.run(importer, filter, scope);
         });

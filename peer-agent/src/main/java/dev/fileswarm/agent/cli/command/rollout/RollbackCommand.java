@@ -79,8 +79,7 @@ public final class RollbackCommand extends Command {
                     && !isSynced
                     && folder.tag().equals(tag.name())
                     && folder.artifact().equals(change.version().artifact()))
-                output().note(Advice.of(
-                                "a push from a folder with the later files publishes them again; to take yours back too: ")
+                output().note(Advice.of("your folder keeps its files; to take it back too: ")
                         .command("get "
                                 + ShellWord.of(change.version().artifact().at(tag)) + " -o "
                                 + ShellWord.of(folder.path()) + " --force"));

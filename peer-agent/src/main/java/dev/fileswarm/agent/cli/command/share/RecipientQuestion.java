@@ -6,7 +6,9 @@ import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
 import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Confirmation;
+import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.content.tree.scan.MisspeltPatterns;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.UserInput;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -56,16 +59,18 @@ record RecipientQuestion(Invocation invocation, List<String> allowed) {
 
     /** For patterns that are relative to the folder. */
     void checkSpelling(Path source, List<String> patterns) throws IOException, AgentException, InterruptedException {
-        MisspeltPatterns misspelt = new MisspeltPatterns(source, patterns);
-        for (String pattern : patterns) {
-            String meant = misspelt.meantBy(pattern).orElse(null);
-            if (meant != null)
-                confirm(
-                        "--exclude " + TreePaths.quote(pattern) + " matches nothing, and " + TreePaths.quote(meant)
-                                + " would be published",
-                        "Push anyway?",
-                        Advice.of("write --exclude " + ShellWord.of("/" + meant)));
+        MisspeltPatterns misspelt = MisspeltPatterns.ofOptions(patterns);
+        try {
+            misspelt.seeFolder(source, PathFilter.of(List.of(), patterns)::selects);
+        } catch (IllegalArgumentException e) {
+            return; // the push reports a malformed pattern or name
         }
+        for (Map.Entry<String, String> slip : misspelt.foundIn(source).entrySet())
+            confirm(
+                    "--exclude " + TreePaths.quote(slip.getKey()) + " matches nothing, and "
+                            + TreePaths.quote(slip.getValue()) + " would be published",
+                    "Push anyway?",
+                    Advice.of("write --exclude " + ShellWord.of("/" + slip.getValue())));
     }
 
     /**

@@ -72,6 +72,25 @@ class DroppedWorkTest extends TwoWritersFixture {
     }
 
     @Test
+    void files_that_were_rolled_back_are_released_again_only_on_request() throws Exception {
+        shell("echo broken > annas/app; cp -R annas rebuilt");
+        ok(push(anna, annas));
+        ok(anna.run("rollback", artifact));
+
+        assertThat(failed(push(anna, annas))).contains(artifact + ":v2", "--allow rollback");
+        assertThat(failed(push(ben, folder.resolve("rebuilt")))).contains("--allow rollback");
+        assertThat(latest()).isEqualTo(1);
+
+        shell("echo fixed > annas/app");
+        ok(push(anna, annas));
+        shell("echo broken > annas/app");
+        assertThat(failed(push(anna, annas, "--dry-run"))).contains("--allow rollback");
+        ok(push(anna, annas, "--allow", "rollback"));
+        ok(push(anna, annas));
+        assertThat(latest()).isEqualTo(4);
+    }
+
+    @Test
     void a_fix_follows_a_rollback_to_a_version_that_its_folder_never_had() throws Exception {
         shell("cp -R annas build; echo broken > build/app");
         Path build = folder.resolve("build");

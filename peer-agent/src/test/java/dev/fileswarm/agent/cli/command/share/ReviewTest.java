@@ -54,6 +54,20 @@ class ReviewTest extends TwoWritersFixture {
     }
 
     @Test
+    void a_misspelt_line_of_the_ignore_file_stops_the_push_and_a_templates_lines_do_not() throws Exception {
+        shell("cd annas; mkdir outputs ports manifest compiler; touch outputs/a ports/a manifest/a compiler/a");
+        Files.writeString(annas.resolve(".fileswarmignore"), "output/\nparts/\nMANIFEST\ncompiled\npateints/\n");
+        ok(push(anna, annas));
+
+        shell("cd annas; mkdir patients; echo names > patients/list");
+        assertThat(failed(push(anna, annas))).contains("\"pateints/\"", "--allow patients");
+        assertThat(files()).doesNotContain("patients");
+
+        ok(push(anna, annas, "--allow", "patients"));
+        ok(push(anna, annas));
+    }
+
+    @Test
     void allowing_what_was_found_drops_no_pattern() throws Exception {
         shell("cd annas; mkdir patients staff; echo names > patients/list; echo wages > staff/pay");
         ok(push(anna, annas, "--exclude", "patients/", "--exclude", "staff/"));
