@@ -2,6 +2,7 @@ package dev.fileswarm.agent.bucket.archive;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.fileswarm.agent.artifact.Artifacts;
+import dev.fileswarm.agent.artifact.VersionProof;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.time.Clock;
@@ -25,13 +26,20 @@ import org.jspecify.annotations.Nullable;
 /** What the bucket archives of an agent share: the client, the cache and the leases. None exists before a bucket is used. Thread-safe. */
 public final class Buckets implements AutoCloseable {
     /** The parts that every archive uses. */
-    record Shared(ObjectStore store, ObjectCache cache, Library library, String cluster, Clock clock) {}
+    record Shared(
+            ObjectStore store, ObjectCache cache, Library library, String cluster, ProofCheck proofs, Clock clock) {}
+
+    /** Fails unless the owner of the artifact, or one of its writers, has signed the version. */
+    interface ProofCheck {
+        void verify(Reference version, VersionProof proof) throws AgentException, IOException;
+    }
 
     private final BucketSettings settings;
     private final Path storeFolder;
     private final DiskRoom room;
     private final Library library;
     private final String cluster;
+    private final ProofCheck proofs;
     private final WriteLease.Holder self;
 
     @GuardedBy("this")
@@ -52,6 +60,7 @@ public final class Buckets implements AutoCloseable {
         this.room = room;
         this.library = library;
         this.cluster = artifacts.trackerId();
+        this.proofs = artifacts.proofs()::verify;
         this.self = new WriteLease.Holder(name.value(), artifacts.ownKey().toString());
     }
 
@@ -136,6 +145,7 @@ public final class Buckets implements AutoCloseable {
                             store, StoreFile.BUCKET_CACHE.in(storeFolder), settings.cacheBytes(), room, Clock.system()),
                     library,
                     cluster,
+                    proofs,
                     Clock.system());
         }
         return shared;

@@ -1,14 +1,18 @@
 package dev.fileswarm.agent.bucket.archive;
 
+import dev.fileswarm.agent.artifact.VersionProof;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.bucket.http.ParallelRequests;
 import dev.fileswarm.agent.bucket.s3.ObjectStore;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
 import dev.fileswarm.protocol.content.ChunkSet;
+import dev.fileswarm.protocol.name.Reference;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The records of an artifact as last listed, and their holds in the library. A hold has only the chunks whose objects are present and not
- * known to be unreadable. Not thread-safe.
+ * known to be unreadable. A record has no holds until its signature is verified, because a writer of the bucket can make one up. Not thread-safe.
  */
 final class ServedVersions {
     private static final Logger log = LoggerFactory.getLogger(ServedVersions.class);
@@ -52,6 +56,11 @@ final class ServedVersions {
 
     /** For each incomplete content, the problem of one of its objects. */
     private final Map<VersionRecord.Part, AgentException> lost = new ConcurrentHashMap<>();
+
+    private final Set<VersionRecord> verified = new HashSet<>();
+
+    /** Why each of the other records of this cluster has failed verification. */
+    private final Map<VersionRecord, AgentException> unverified = new HashMap<>();
 
     private final Suspects suspects;
 
@@ -83,6 +92,7 @@ final class ServedVersions {
             listed.put(key.path(), now);
             if (known == null || !Objects.equals(known.record(), now.record())) requestAudit();
         });
+        verifyRecords();
         if (mustAudit.getAndSet(false) || shared.clock().nanos() - auditedNanos > AUDIT_INTERVAL.toNanos()) audit();
         sources.values().forEach(BucketSource::closeMap);
     }
@@ -95,6 +105,28 @@ final class ServedVersions {
         }
     }
 
+    /** A refused record is tried again, because this machine may since have learnt its owner's key or writers. */
+    private void verifyRecords() throws IOException {
+        Set<VersionRecord> records = records().collect(Collectors.toSet());
+        verified.retainAll(records);
+        unverified.clear();
+        for (VersionRecord record : records) {
+            if (verified.contains(record)) continue;
+            Reference version = prefix.artifact().at(new Reference.Version(record.number()));
+            try {
+                shared.proofs().verify(version, new VersionProof(record.version(), record.writers()));
+                verified.add(record);
+                requestAudit();
+            } catch (AgentException | TrackerException e) {
+                unverified.put(
+                        record,
+                        ErrorCode.OBJECT_DAMAGED.exception(
+                                "the bucket's record of " + version + " fails verification: " + e.getMessage(),
+                                "the archive replaces it when a machine that has the version is online"));
+            }
+        }
+    }
+
     /** May be called from any thread. */
     void requestAudit() {
         mustAudit.set(true);
@@ -102,7 +134,7 @@ final class ServedVersions {
 
     private void audit() throws AgentException, IOException, InterruptedException {
         Set<VersionRecord.Part> parts =
-                records().flatMap(record -> record.parts().stream()).collect(Collectors.toSet());
+                verified.stream().flatMap(record -> record.parts().stream()).collect(Collectors.toSet());
         withdrawAllBut(parts);
         // In this order, a deletion is either still announced or shows in the listing.
         List<Deletion.Notice> deletions = lease.pendingDeletions();
@@ -154,8 +186,9 @@ final class ServedVersions {
                 .filter(record -> record.cluster().equals(shared.cluster()));
     }
 
-    /** Empty if the bucket has all of the version. */
+    /** Empty if the bucket has all of the version, and its record is verified. */
     Optional<AgentException> lossOf(VersionRecord record) {
+        if (unverified.containsKey(record)) return Optional.of(unverified.get(record));
         return record.parts().stream()
                 .flatMap(part -> Stream.ofNullable(lost.get(part)))
                 .findFirst();

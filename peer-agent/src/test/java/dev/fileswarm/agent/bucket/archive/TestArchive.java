@@ -1,23 +1,28 @@
 package dev.fileswarm.agent.bucket.archive;
 
+import dev.fileswarm.agent.artifact.VersionProof;
 import dev.fileswarm.agent.base.model.BucketPath;
 import dev.fileswarm.agent.base.time.Clock;
 import dev.fileswarm.agent.bucket.s3.ObjectStore;
 import dev.fileswarm.agent.content.store.DiskRoom;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.swarm.library.Hold;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.swarm.library.NoAnnouncements;
 import dev.fileswarm.protocol.content.BlockRun;
 import dev.fileswarm.protocol.content.ChunkIndex;
+import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +33,10 @@ final class TestArchive implements AutoCloseable {
 
     final Requests requests;
     final BucketArchive bucket;
+
+    /** The numbers of the versions whose signatures this machine refuses. */
+    final Set<Long> refused = new HashSet<>();
+
     private final Library library = new Library(new NoAnnouncements());
     private final ObjectCache cache;
     private final WriteLease lease;
@@ -38,10 +47,15 @@ final class TestArchive implements AutoCloseable {
         // The lease is renewed only when it is used, and not in real time.
         lease = WriteLease.start(requests.store, PREFIX, new WriteLease.Holder(name, name), clock, Duration.ofDays(1));
         bucket = new BucketArchive(
-                new Buckets.Shared(requests.store, cache, library, "cluster", clock),
+                new Buckets.Shared(requests.store, cache, library, "cluster", this::verify, clock),
                 new ArtifactPrefix(requests.store, MODEL),
                 lease,
                 () -> {});
+    }
+
+    private void verify(Reference version, VersionProof proof) throws AgentException {
+        if (refused.contains(proof.version().number()))
+            throw ErrorCode.BAD_SIGNATURE.exception("the signature of " + version + " is invalid", "");
     }
 
     /** Uploads a version unless the bucket has it, and returns whether it then counts as archived. */

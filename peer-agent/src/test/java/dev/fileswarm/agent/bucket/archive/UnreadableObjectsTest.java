@@ -10,6 +10,7 @@ import dev.fileswarm.agent.service.error.ErrorCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,24 @@ class UnreadableObjectsTest extends ArchiveScenario {
         second.audit();
         assertThat(second.has(old)).isTrue();
         assertThat(second.serve(old)).isEqualTo("old");
+    }
+
+    @Test
+    void a_record_is_served_and_counted_only_once_its_signature_is_verified() throws Exception {
+        TestVersion doubtful = archived("doubtful");
+        TestVersion good = archived("good");
+        second.refused.add(doubtful.signed().number());
+
+        second.bucket.refresh();
+
+        assertThat(second.serve(good)).isEqualTo("good");
+        assertThatThrownBy(() -> second.serve(doubtful)).isInstanceOf(NoSuchElementException.class);
+        assertThatThrownBy(() -> second.bucket.require(doubtful.version())).hasMessageContaining("signature");
+
+        second.refused.clear();
+        second.bucket.refresh();
+        assertThat(second.has(doubtful)).isTrue();
+        assertThat(second.serve(doubtful)).isEqualTo("doubtful");
     }
 
     @Test
