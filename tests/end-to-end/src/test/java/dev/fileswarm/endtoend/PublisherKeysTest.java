@@ -313,7 +313,7 @@ class PublisherKeysTest {
     private static Fileswarm jobOf(String artifact) {
         return home("runner")
                 .with(JOIN_LINK, jobLink)
-                .with(WRITER_KEY, out(home("anna"), "writers", artifact, "add", "ci", "--new-key"));
+                .with(WRITER_KEY, out(home("anna"), "writers", artifact, "add", "ci", "--new-key", "--yes"));
     }
 
     /** Returns the path at which the subscriber will have the artifact's only file. */

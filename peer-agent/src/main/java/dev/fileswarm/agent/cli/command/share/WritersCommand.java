@@ -7,6 +7,7 @@ import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.access.NamedPeer;
 import dev.fileswarm.agent.cli.command.Command;
+import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.cli.output.Table;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.cli.process.ExitStatus;
@@ -15,6 +16,7 @@ import dev.fileswarm.agent.service.WriterGrants;
 import dev.fileswarm.agent.service.artifact.ArtifactWriter;
 import dev.fileswarm.agent.service.artifact.WriterChange;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.signing.PeerKey;
@@ -73,8 +75,13 @@ public final class WritersCommand extends Command {
     @Option(
             names = "--new-key",
             description =
-                    "With add: print a new secret for FILESWARM_WRITER_KEY in CI jobs. MACHINE is then only a label, whose earlier key stops working.")
+                    "With add: print a new secret for FILESWARM_WRITER_KEY in CI jobs. MACHINE is then only a label.")
     boolean newKey;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "With --new-key: replace the label's present key without a question.")
+    boolean yes;
 
     @Override
     protected ExitStatus run() throws IOException, AgentException, InterruptedException {
@@ -157,14 +164,12 @@ public final class WritersCommand extends Command {
 
     /** Standard output gets only the secret, so that it can be piped into a secret store. */
     private void addKey(Reference artifact, PeerName label) throws IOException, AgentException, InterruptedException {
+        boolean replaces = agent().call(agent -> agent.trees().writers(artifact)).stream()
+                .anyMatch(writer -> !writer.removed() && writer.name().equalsIgnoreCase(label.value()));
+        if (replaces && !yes) confirmReplacement(artifact, label);
         WriterKey key = WriterKey.generate();
-        WriterChange change = agent().call(agent -> {
-            boolean replaces = agent.trees().writers(artifact).stream()
-                    .anyMatch(writer -> !writer.removed() && writer.name().equalsIgnoreCase(label.value()));
-            WriterChange added = agent.trees().addWriterKey(artifact, label, key.key());
-            if (replaces) output().warn("the earlier key of " + label + " can no longer push to " + artifact);
-            return added;
-        });
+        WriterChange change = agent().call(agent -> agent.trees().addWriterKey(artifact, label, key.key()));
+        if (replaces) output().note("the earlier key of " + label + " can no longer push to " + artifact);
         output().note(label + " is now a writer of " + artifact + "; store this secret as " + WriterKey.VARIABLE
                 + ", because it is not shown again");
         output().line(key.secret());
@@ -173,6 +178,18 @@ public final class WritersCommand extends Command {
         Map<String, Object> fields = fields(artifact, change);
         fields.put("secret", key.secret());
         output().result(fields);
+    }
+
+    private void confirmReplacement(Reference artifact, PeerName label) {
+        Confirmation confirmation = new Confirmation(invocation());
+        if (confirmation.isInteractive()
+                && confirmation.ask("Replace the key of " + label + "? Its present key can then no longer push."))
+            return;
+        throw new CommandFailure(
+                ErrorCode.NOT_CONFIRMED,
+                label + " is already a writer of " + artifact,
+                "a new key would disable its present one",
+                "choose another label, or replace the key with --yes");
     }
 
     private List<WriterChange> remove(Reference artifact, List<PeerName> names)
