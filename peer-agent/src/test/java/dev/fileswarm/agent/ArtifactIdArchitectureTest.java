@@ -61,7 +61,6 @@ class ArtifactIdArchitectureTest {
                         // These fold the name of a machine, and never that of the artifact.
                         "Buckets.versionCounts",
                         "HistoryFolders.pathOf",
-                        "KeyChangeOptions.applyTo",
                         "LostVersions.examineCopies",
                         "PrivateOffers.isOwnOffer",
                         "TagComparison.buildingOn",

@@ -28,12 +28,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param versions newest first
  * @param writers null if the artifact has no list; empty if the present key has not signed it
+ * @param unverifiedWriters the names on a list that the present key has not signed
  */
 public record ArtifactReview(
         SuccessionClient.Artifact artifact,
         List<SignedVersion> versions,
         SortedMap<String, TagHistory> tags,
         @Nullable List<SignedWriters.Writer> writers,
+        List<PeerName> unverifiedWriters,
         List<ReaderList.Reader> readers) {
 
     /** Reads all artifacts of a review. The client's token must be the replacing invitation. */
@@ -63,17 +65,25 @@ public record ArtifactReview(
         } catch (TrackerProblemException e) {
             if (!e.is(ProblemCode.ARTIFACT_NOT_FOUND)) throw e; // a name may have only writers or readers
         }
-        List<SignedWriters.Writer> writers = client.writers(owner, name)
-                .map(list ->
-                        list.owner().equals(owner) && list.name().equals(name) && signatures.isValid(list, review.key())
-                                ? list.writers()
-                                : List.<SignedWriters.Writer>of())
-                .orElse(null);
+        SignedWriters list = client.writers(owner, name).orElse(null);
+        List<SignedWriters.Writer> writers = list == null ? null : list.writers();
+        List<PeerName> unverified = List.of();
+        if (list != null
+                && !(list.owner().equals(owner)
+                        && list.name().equals(name)
+                        && signatures.isValid(list, review.key()))) {
+            writers = List.of();
+            unverified = list.writers().stream()
+                    .map(SignedWriters.Writer::name)
+                    .distinct()
+                    .toList();
+        }
         return new ArtifactReview(
                 artifact,
                 versions,
                 tags,
                 writers,
+                unverified,
                 client.readers(owner, name).map(ReaderList::readers).orElse(List.of()));
     }
 
@@ -90,6 +100,7 @@ public record ArtifactReview(
 
     public boolean hasWriterOrReader(String name) {
         return readers.stream().anyMatch(reader -> reader.name().equalsIgnoreCase(name))
+                || unverifiedWriters.stream().anyMatch(writer -> writer.value().equalsIgnoreCase(name))
                 || (writers != null
                         && writers.stream()
                                 .anyMatch(writer -> writer.name().value().equalsIgnoreCase(name)));

@@ -40,6 +40,7 @@ class ArtifactHandoverTest {
                     "stable",
                     new TagHistory(List.of(move(30, 2), move(10, 1))))),
             List.of(new SignedWriters.Writer(WRITER, KEY, 5_000L, 50_000L)),
+            List.of(),
             List.of());
 
     @Test

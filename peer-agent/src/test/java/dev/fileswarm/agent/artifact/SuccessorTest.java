@@ -109,7 +109,7 @@ class SuccessorTest {
                 tag.counter(), 1, attributesInHistory, "", Outcome.GOOD, false, null, Phase.RELEASED, 1, 1, 0)));
         SuccessionClient.Artifact artifact = new SuccessionClient.Artifact(MODEL.name(), 1, tag.counter());
         ArtifactReview review = new ArtifactReview(
-                artifact, List.of(tag.version()), new TreeMap<>(Map.of("latest", history)), null, List.of());
+                artifact, List.of(tag.version()), new TreeMap<>(Map.of("latest", history)), null, List.of(), List.of());
         Handover handover = Handover.sign(
                 FakeTracker.TRACKER_ID,
                 new SuccessionClient.Review(ANNA, KEY.key(), "", List.of(artifact)),

@@ -155,6 +155,39 @@ class KeyChangeTest {
     }
 
     @Test
+    void a_second_change_loses_no_writer_unasked_and_fails_for_a_tag_that_it_cannot_sign() throws IOException {
+        job("ci").run("push", source("by the job"), "anna/model", "--wait").expect(0);
+        String join = "join %s --former-key %s --yes";
+        Files.createFile(Files.createDirectory(folder.resolve("second")).resolve("store"));
+        assertThat(run("second", join, invite("--replace anna"), key()).err()).contains("repeat this command");
+        owner = "second";
+
+        String link = invite("--replace anna");
+        assertThat(run("third", join, link, key()).expect(2).err()).contains("anna/model", "--drop ci");
+        assertThat(run("third", join + " --drop ci", link, key()).expect(6).err())
+                .contains("replaced the key of anna", "not signed again: anna/model");
+
+        continueIn("third");
+        push("three", "--wait");
+        awaitLive("web", "three");
+    }
+
+    @Test
+    void a_script_replaces_a_writer_key_only_with_yes() throws IOException {
+        Fileswarm job = job("ci");
+
+        Fileswarm.Result refused = run(owner, "writers model add CI --new-key");
+        assertThat(refused.status()).isNotZero();
+        assertThat(refused.out()).isEmpty();
+        assertThat(refused.err()).contains("--yes");
+        job.run("push", source("by the job"), "anna/model", "--wait").expect(0);
+
+        run(owner, "writers model add ci --new-key --yes").expect(0);
+        assertThat(job.run("push", source("again"), "anna/model").err()).contains("anna/model", "key");
+        awaitLive("web", "by the job");
+    }
+
+    @Test
     void without_the_former_key_only_a_line_in_the_settings_moves_a_pin() throws IOException {
         String notes = run("second", "join %s --lost-key --yes", invite("--replace anna"))
                 .expect(0)

@@ -39,6 +39,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -86,8 +87,9 @@ final class KeyChange {
         return handover;
     }
 
-    /** Signs writers and tags again, and removes what is disowned. The home must be signed in. */
+    /** Signs writers and tags again, and removes what is disowned. Fails at the end if a tag is left out. The home must be signed in. */
     void finish(Handover handover) throws IOException {
+        List<Reference> unsigned;
         try (Catalogue catalogue = Catalogue.open(home.file(HomeFile.STORE))) {
             Successor successor = new Successor(
                     handover,
@@ -96,9 +98,7 @@ final class KeyChange {
                     new KnownPeers(home.file(HomeFile.KNOWN_PEERS)),
                     catalogue,
                     Clock.system());
-            for (Reference tag : successor.takeOver())
-                output.warn(tag
-                        + " is outdated or fails verification, and was not signed again; push or tag a version for it");
+            unsigned = successor.takeOver();
         } catch (IOException e) {
             output.warn("the key is replaced, but its writers and tags are not all signed yet; repeat this command");
             throw e;
@@ -112,6 +112,13 @@ final class KeyChange {
         if (change.formerSignature() == null)
             output.note("subscribers follow once their settings have: fingerprints = [\"" + change.owner() + "="
                     + Fingerprint.of(change.newKey()) + "\"]");
+        if (!unsigned.isEmpty())
+            throw new CommandFailure(
+                    ErrorCode.BAD_SIGNATURE,
+                    "the key is replaced, but these tags are not signed again: "
+                            + unsigned.stream().map(Reference::toString).collect(Collectors.joining(", ")),
+                    "the tracker's move is outdated, or fails verification",
+                    "push or tag a version for each from this home; do not repeat the join");
     }
 
     /** The saved handover, if the tracker has stored its succession. */
@@ -162,6 +169,7 @@ final class KeyChange {
 
     private List<ArtifactHandover> confirm(PeerName owner, List<ArtifactReview> reviews) {
         options.requireMatches(owner, reviews);
+        options.requireNoLostWriter(owner, reviews);
         ReviewTable table = new ReviewTable(output);
         List<ArtifactHandover> artifacts = new ArrayList<>();
         for (ArtifactReview review : reviews) {

@@ -5,6 +5,7 @@ import dev.fileswarm.agent.artifact.ArtifactReview;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.cli.access.ArtifactLookup;
 import dev.fileswarm.agent.cli.process.CommandFailure;
+import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.name.Reference;
 import java.nio.file.Path;
@@ -88,12 +89,33 @@ final class KeyChangeOptions {
         }
     }
 
+    /** The new key cannot adopt a list that the present key has not signed, because a thief may have made it. */
+    void requireNoLostWriter(PeerName owner, List<ArtifactReview> reviews) {
+        for (ArtifactReview review : reviews) {
+            List<String> lost = review.unverifiedWriters().stream()
+                    .map(PeerName::value)
+                    .filter(name -> !isDropped(name))
+                    .toList();
+            if (lost.isEmpty()) continue;
+            throw new CommandFailure(
+                    ErrorCode.USAGE,
+                    owner + "/" + review.name() + " would lose its writers, and their versions would become invalid",
+                    "the present key has not signed them, as after an interrupted join",
+                    "repeat that join in its home first; if that home is gone, give them up with --drop "
+                            + String.join(" --drop ", lost));
+        }
+    }
+
+    private boolean isDropped(String name) {
+        return dropped.stream().anyMatch(name::equalsIgnoreCase);
+    }
+
     ArtifactHandover applyTo(ArtifactReview review) {
         List<Reference.Selector> selectors = disowned.stream()
                 .map(ArtifactLookup::parse)
                 .filter(reference -> reference.name().equals(review.name()))
                 .map(Reference::selector)
                 .toList();
-        return ArtifactHandover.of(review, selectors, name -> dropped.stream().anyMatch(name::equalsIgnoreCase));
+        return ArtifactHandover.of(review, selectors, this::isDropped);
     }
 }
