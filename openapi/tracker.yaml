@@ -4625,8 +4625,8 @@ paths:
       - operator
   /api/v1/bans:
     get:
-      description: "Available to every signed-in peer. Credentials cannot be revoked,\
-        \ so peers enforce bans themselves."
+      description: "Available to every signed-in peer. Peers enforce bans themselves,\
+        \ and refuse the credentials of the listed keys."
       operationId: listBans
       parameters:
       - description: The `next` cursor of the previous page.
@@ -15141,14 +15141,18 @@ components:
         key:
           type: string
           description: The key that is banned with the name; absent if it had none.
+        member:
+          type: string
+          description: "A removed member. Only its credential for the key is refused,\
+            \ until it joins again."
         name:
           type: string
           description: "The banned name, in lower case."
           example: mallory
         retired:
           type: boolean
-          description: "True for a key that was replaced. Its name is a placeholder,\
-            \ and the ban cannot be lifted."
+          description: "True for a key that was replaced, or whose member was removed.\
+            \ Its name is a placeholder, and the ban cannot be lifted."
       required:
       - bannedAt
       - name

@@ -8,7 +8,7 @@ import { Store } from '/kit/store.js';
 /** @typedef {{healthy: boolean, latencyMillis: number, clockSkewMillis: number, writable?: boolean}} StoreStatus */
 /** @typedef {{peers: number, peersOnline: number, offers: number, offeredBytesOnline: number, truncated: boolean, operator: boolean, store: StoreStatus}} Overview */
 /** @typedef {{name: string, online: boolean, lastSeenAt: string, registeredAt: string, addresses?: {host: string, tcpPort: number}[]}} Peer */
-/** @typedef {{name: string, bannedAt: string}} Ban */
+/** @typedef {{name: string, bannedAt: string, retired?: boolean}} Ban */
 /** @typedef {{name: string, owner: string, content: string, size: number, online: boolean, agentless?: boolean, offeredAt: string}} Offer */
 /** @typedef {{holders: number, completeHolders: number}} Content */
 /** @typedef {{owner: string, attributes?: Record<string, string>, number: number, size: number, files: number, time: string, message: string, completeCopies: number}} Version */

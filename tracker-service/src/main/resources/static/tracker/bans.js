@@ -20,7 +20,8 @@ export function Bans({ q }) {
   const { operator } = useSession().overview;
   /** @type {import('./list.js').List<Ban>} */
   const list = useList(['bans']);
-  const rows = useMemo(() => list.items?.filter(({ name }) => name.toLowerCase().includes(q.toLowerCase())), [list.items, q]);
+  // A revoked key has a placeholder for a name, and no ban to lift.
+  const rows = useMemo(() => list.items?.filter(({ name, retired }) => !retired && name.toLowerCase().includes(q.toLowerCase())), [list.items, q]);
 
   /** @param {FormData} fields */
   const banByName = (fields) => ban(String(fields.get('name')).trim()).then(list.refresh);

@@ -3,12 +3,14 @@ package dev.fileswarm.agent.people;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fileswarm.agent.content.store.Catalogue;
+import dev.fileswarm.agent.peer.transport.PeerIdentity;
 import dev.fileswarm.agent.tracker.FakeTracker;
 import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.tracker.http.CallPolicy;
 import dev.fileswarm.agent.tracker.http.RetryListener;
 import dev.fileswarm.agent.tracker.http.TrackerAddress;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +32,7 @@ class BanListTest {
     @TempDir
     Path folder;
 
-    private final List<String> listed = new ArrayList<>();
+    private final List<Object> listed = new ArrayList<>();
     private final Semaphore changes = new Semaphore(0);
     private FakeTracker tracker;
     private TrackerClient client;
@@ -57,14 +59,20 @@ class BanListTest {
         String after = url.queryParameter("after");
         int at = after == null ? 0 : Integer.parseInt(after);
         Map<String, Object> page = new HashMap<>();
-        page.put("items", at < listed.size() ? List.of(FakeTracker.banOf(listed.get(at))) : List.of());
+        page.put("items", at < listed.size() ? List.of(listed.get(at)) : List.of());
         page.put("next", at + 1 < listed.size() ? String.valueOf(at + 1) : null);
         return FakeTracker.json(200, "application/json", page);
     }
 
     private synchronized void list(String... names) {
         listed.clear();
-        listed.addAll(List.of(names));
+        for (String name : names) listed.add(FakeTracker.banOf(name));
+    }
+
+    private synchronized void revoke(Map<String, String> fields) {
+        Map<String, Object> ban = new HashMap<>(fields);
+        ban.putAll(Map.of("name", "placeholder-" + listed.size(), "bannedAt", "2026-01-01T00:00:00Z", "retired", true));
+        listed.add(ban);
     }
 
     private BanList open() {
@@ -107,5 +115,26 @@ class BanListTest {
         later.told(null);
         assertThat(tracker.requests()).hasSize(asked);
         assertThat(changes.tryAcquire()).isFalse();
+    }
+
+    @Test
+    void a_replaced_key_is_revoked_for_all_names_and_a_removed_machines_key_for_its_name() throws Exception {
+        PeerKey replaced = PeerIdentity.generate().key();
+        PeerKey removed = PeerIdentity.generate().key();
+        revoke(Map.of("key", replaced.toString()));
+        revoke(Map.of("key", removed.toString(), "member", "mallory"));
+        tell(open(), 3);
+
+        BanList bans = open();
+        assertThat(bans.isRevoked(EVE, replaced)).isTrue();
+        assertThat(bans.isRevoked(MALLORY, removed)).isTrue();
+        assertThat(bans.isRevoked(EVE, removed)).isFalse();
+        assertThat(bans.isRevoked(MALLORY, PeerIdentity.generate().key())).isFalse();
+        assertThat(bans.isBanned(MALLORY)).isFalse();
+
+        list();
+        tell(bans, 4);
+        assertThat(bans.isRevoked(MALLORY, removed)).isFalse();
+        assertThat(open().isRevoked(MALLORY, removed)).isFalse();
     }
 }

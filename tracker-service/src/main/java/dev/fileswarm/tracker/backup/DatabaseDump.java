@@ -91,6 +91,7 @@ public final class DatabaseDump {
     private long checksumOfBans() {
         long sum = 0;
         for (RawBsonDocument document : collection("bans").find()) {
+            if (document.containsKey("removed")) continue; // reinstalling a fleet must not fail its backup
             CRC32C checksum = new CRC32C();
             checksum.update(document.getByteBuffer().asNIO());
             sum += checksum.getValue();

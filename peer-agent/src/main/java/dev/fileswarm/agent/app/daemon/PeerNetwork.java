@@ -68,6 +68,7 @@ record PeerNetwork(Listener listener, Lanes lanes, PeerPool pool, DuplicateIdent
                         users.standing()::credential,
                         users.grants()),
                 name -> people.blockList().isBlocked(name) || users.bans().isBanned(name),
+                users.bans()::isRevoked,
                 (content, scope) -> users.library().findForPeer(content, scope).orElse(null),
                 transport,
                 lanes,

@@ -8,18 +8,27 @@ import dev.fileswarm.protocol.name.PeerName;
 import dev.fileswarm.protocol.signing.Credential;
 import dev.fileswarm.protocol.signing.PeerKey;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** The checks of docs/internals/wire-protocol.md, "The link", 4: credential, key, blocks, in this order. */
+/** The checks of docs/internals/wire-protocol.md, "The link", 4: credential, key, blocks, revocations, in this order. */
 final class HelloJudge {
+
+    static final String REVOKED = "the credential is revoked, because its machine was removed or its key replaced";
 
     private final Membership membership;
     private final Predicate<PeerName> isBlocked;
+    private final BiPredicate<PeerName, PeerKey> isRevoked;
     private final Clock clock;
 
-    HelloJudge(Membership membership, Predicate<PeerName> isBlocked, Clock clock) {
+    HelloJudge(
+            Membership membership,
+            Predicate<PeerName> isBlocked,
+            BiPredicate<PeerName, PeerKey> isRevoked,
+            Clock clock) {
         this.membership = membership;
         this.isBlocked = isBlocked;
+        this.isRevoked = isRevoked;
         this.clock = clock;
     }
 
@@ -30,7 +39,8 @@ final class HelloJudge {
     Optional<Rejection> check(Hello hello, PeerKey seen, PeerName expected) {
         return checkCredential(hello, seen)
                 .or(() -> checkExpected(hello, expected))
-                .or(() -> checkBlock(hello.name()));
+                .or(() -> checkBlock(hello.name()))
+                .or(() -> isRevoked.test(hello.name(), seen) ? credential(REVOKED) : Optional.empty());
     }
 
     private Optional<Rejection> checkCredential(Hello hello, PeerKey seen) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class PeerPool implements AutoCloseable {
     private final Membership membership;
     private final HelloJudge judge;
     private final Predicate<PeerName> isBlocked;
+    private final BiPredicate<PeerName, PeerKey> isRevoked;
     private final PoolListener listener;
     private final PoolSettings settings;
     private final Clock clock;
@@ -66,12 +68,14 @@ public final class PeerPool implements AutoCloseable {
 
     /**
      * @param isBlocked whom this peer wants no links with
+     * @param isRevoked whether the tracker has revoked the credentials of a name and key
      * @param sources what is shared here; null for a content that is not
      * @param lanes ways for blocks over UDP; {@link Lanes#NONE} for none
      */
     public PeerPool(
             Membership membership,
             Predicate<PeerName> isBlocked,
+            BiPredicate<PeerName, PeerKey> isRevoked,
             ContentSources sources,
             Dialer dialer,
             Lanes lanes,
@@ -80,7 +84,8 @@ public final class PeerPool implements AutoCloseable {
             Clock clock,
             Timers timers) {
         this.membership = membership;
-        this.judge = new HelloJudge(membership, isBlocked, clock);
+        this.judge = new HelloJudge(membership, isBlocked, isRevoked, clock);
+        this.isRevoked = isRevoked;
         this.isBlocked = isBlocked;
         this.lanes = lanes;
         this.listener = listener;
@@ -202,11 +207,13 @@ public final class PeerPool implements AutoCloseable {
         }
     }
 
-    /** The block list changed: ends the links to those who are on it now. Nobody is told of a block by that. */
+    /** The blocks or bans have changed: ends the links that they forbid now. Nobody is told of a block by that. */
     public void blocksChanged() {
         for (PeerConnection connection : table.all()) {
             if (isBlocked.test(connection.name())) {
                 connection.closeSilently(CloseReason.BLOCKED, connection.name() + " is blocked here");
+            } else if (isRevoked.test(connection.name(), connection.key())) {
+                connection.close(CloseReason.CREDENTIAL, HelloJudge.REVOKED);
             }
         }
     }

@@ -46,6 +46,7 @@ class LeftNetworkTest {
         pool = new PeerPool(
                 cluster.membership("alice", identity),
                 name -> false,
+                (_, _) -> false,
                 (_, _) -> null,
                 transport,
                 Lanes.NONE,

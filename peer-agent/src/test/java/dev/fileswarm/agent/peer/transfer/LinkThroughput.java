@@ -163,6 +163,7 @@ final class LinkThroughput {
                 new Membership(
                         TRACKER_ID, new PeerName(name), identity.key(), clusterKey, () -> credential, OwnGrants.NONE),
                 _ -> false,
+                (_, _) -> false,
                 (_, _) -> source,
                 new TcpTransport(identity, TcpSettings.standard(), timers, new Traffic(Clock.system())),
                 Lanes.NONE,

@@ -151,6 +151,19 @@ class PeerPoolTest {
     }
 
     @Test
+    void aRevokedCredentialLosesItsLinkAndGetsNoOther() throws Exception {
+        RecordingFollower follower = new RecordingFollower();
+        alice.connect(bob).follow(new MemorySource(5, MIB).content(), follower);
+        assertThat(follower.next()).isEqualTo("holds 0 of 4 chunks");
+
+        bob.revoked.add(alice.identity.key());
+        bob.pool.blocksChanged();
+
+        assertThat(follower.next()).isEqualTo("gone CREDENTIAL");
+        assertThatThrownBy(() -> alice.connect(bob)).hasMessageContaining("the credential is revoked");
+    }
+
+    @Test
     void followingAnEndedLinkIsAnsweredByGone() throws Exception {
         RemotePeer remote = alice.connect(bob);
         remote.close(CloseReason.DONE, "enough");

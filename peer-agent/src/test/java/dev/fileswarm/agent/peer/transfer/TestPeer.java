@@ -15,6 +15,7 @@ import dev.fileswarm.agent.peer.transport.udp.DatagramSettings;
 import dev.fileswarm.agent.peer.transport.udp.DatagramTransport;
 import dev.fileswarm.protocol.content.ContentId;
 import dev.fileswarm.protocol.name.PeerName;
+import dev.fileswarm.protocol.signing.PeerKey;
 import dev.fileswarm.protocol.signing.Scope;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,6 +30,7 @@ import java.util.function.UnaryOperator;
 final class TestPeer implements AutoCloseable {
     final String name;
     final PeerIdentity identity;
+    final Set<PeerKey> revoked = ConcurrentHashMap.newKeySet();
     final Set<PeerName> blocked = ConcurrentHashMap.newKeySet();
     final Map<ContentId, ContentSource> sources = new ConcurrentHashMap<>();
     final RecordingPoolListener events = new RecordingPoolListener();
@@ -126,6 +128,7 @@ final class TestPeer implements AutoCloseable {
         this.pool = new PeerPool(
                 membership,
                 blocked::contains,
+                (_, key) -> revoked.contains(key),
                 (content, reader) ->
                         otherScopes.getOrDefault(content, scope).supplies(reader) ? sources.get(content) : null,
                 transport,

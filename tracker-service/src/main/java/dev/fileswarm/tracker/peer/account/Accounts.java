@@ -115,8 +115,9 @@ class Accounts {
         prove(Purpose.REGISTER, name, key, request.nonce(), request.signature(), request.tcp(), request.udp());
         Optional<PeerDocument> admitted = isMember ? Optional.empty() : admission.admit(name, key, invitation, host);
         PeerDocument peer = admitted.or(() -> member(name, key)).orElseThrow(() -> taken(name));
-        return new Registered(
-                admitted.isPresent(), sessions.open(peer, host, request.tcp(), request.udp(), request.agentVersion()));
+        SessionView session = sessions.open(peer, host, request.tcp(), request.udp(), request.agentVersion());
+        bans.readmit(peer);
+        return new Registered(admitted.isPresent(), session);
     }
 
     /** The member with this key that has the name, or its ephemeral form. */

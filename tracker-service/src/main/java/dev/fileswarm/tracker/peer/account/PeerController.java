@@ -241,7 +241,8 @@ class PeerController {
             @Parameter(hidden = true) @AuthenticationPrincipal OAuth2AuthenticatedPrincipal principal) {
         if (name.equals(principal.getAttribute(TokenIntrospector.LEFT)) && removal.repeat(name)) return;
         if (!caller.operator()) requireOwn(name, caller);
-        if (!removal.remove(name)) throw Presence.unknown(name);
+        boolean wasMember = caller.operator() ? removal.expel(name) : removal.remove(name);
+        if (!wasMember) throw Presence.unknown(name);
         audit.record(caller.operator() ? AuditAction.REMOVE : AuditAction.LEAVE, name.value(), null);
     }
 

@@ -42,8 +42,8 @@ class BanController {
     @Operation(
             operationId = "listBans",
             summary = "List banned names",
-            description = "Available to every signed-in peer. Credentials cannot be revoked, so peers enforce bans "
-                    + "themselves.")
+            description = "Available to every signed-in peer. Peers enforce bans themselves, "
+                    + "and refuse the credentials of the listed keys.")
     @GetMapping
     Page<BanView> list(
             @Parameter(description = "The `next` cursor of the previous page.") @RequestParam(required = false)

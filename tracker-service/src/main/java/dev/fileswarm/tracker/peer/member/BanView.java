@@ -21,9 +21,19 @@ record BanView(
 
         @Schema(
                 description =
-                        "True for a key that was replaced. Its name is a placeholder, and the ban cannot be lifted.")
-        Boolean retired) {
+                        "True for a key that was replaced, or whose member was removed. Its name is a placeholder, and the ban cannot be lifted.")
+        Boolean retired,
+
+        @Schema(description = "A removed member. Only its credential for the key is refused, until it joins again.")
+        String member) {
     static BanView of(BanDocument ban) {
-        return new BanView(ban.id(), ban.key() == null ? null : Text.of(ban.key()), ban.bannedAt(), ban.retired());
+        BanDocument.Removed removed = ban.removed();
+        byte[] key = removed == null ? ban.key() : removed.key();
+        return new BanView(
+                ban.id(),
+                key == null ? null : Text.of(key),
+                ban.bannedAt(),
+                ban.retired(),
+                removed == null ? null : removed.name());
     }
 }

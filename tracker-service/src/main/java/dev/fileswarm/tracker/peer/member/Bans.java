@@ -10,6 +10,7 @@ import dev.fileswarm.tracker.peer.PeerEvent;
 import dev.fileswarm.tracker.peer.PeerStore;
 import dev.fileswarm.tracker.peer.Presence;
 import dev.fileswarm.tracker.peer.Tokens;
+import dev.fileswarm.tracker.peer.signing.Credentials;
 import dev.fileswarm.tracker.peer.signing.Text;
 import dev.fileswarm.tracker.problem.ErrorCode;
 import dev.fileswarm.tracker.problem.ProblemException;
@@ -19,6 +20,7 @@ import dev.fileswarm.tracker.store.Plain;
 import dev.fileswarm.tracker.store.StoreIndexes;
 import dev.fileswarm.tracker.store.Upsert;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -29,10 +31,11 @@ import org.springframework.data.mongodb.core.query.Query;
 import org.springframework.data.mongodb.core.query.Update;
 import org.springframework.stereotype.Component;
 
-/** The names, and keys, that an operator has shut out. */
+/** The names and keys that an operator has shut out, and the revoked credentials of removed members. */
 @Component
 public class Bans implements StoreIndexes {
     private static final String RETIRED = "retired";
+    private static final String REMOVED_EXPIRY = "removed.expiresAt";
     private static final int PLACEHOLDER_BYTES = 12;
 
     private final MongoOperations mongo;
@@ -53,7 +56,9 @@ public class Bans implements StoreIndexes {
 
     @Override
     public List<On> indexes() {
-        return List.of(StoreIndexes.on("bans", new Index("key", Sort.Direction.ASC)));
+        return List.of(
+                StoreIndexes.on("bans", new Index("key", Sort.Direction.ASC)),
+                StoreIndexes.on("bans", new Index(REMOVED_EXPIRY, Sort.Direction.ASC)));
     }
 
     /**
@@ -71,9 +76,8 @@ public class Bans implements StoreIndexes {
      * Bans a key for good, and frees its name for another key. Bans are stored and listed by name, so this one gets a placeholder.
      */
     void retire(PeerName name, byte[] key) {
-        String placeholder = RETIRED + "-"
-                + HexFormat.of().formatHex(Digest.sha256(Text.of(key)).toBytes(), 0, PLACEHOLDER_BYTES);
-        Upsert.run(() -> mongo.save(new BanDocument(placeholder, key, clock.instant(), true)));
+        String placeholder = placeholder(RETIRED, Text.of(key));
+        Upsert.run(() -> mongo.save(new BanDocument(placeholder, key, clock.instant(), true, null)));
         endSessions(name);
         banOthers(name, key);
         mongo.remove(
@@ -85,6 +89,30 @@ public class Bans implements StoreIndexes {
                         .exists(false)),
                 BanDocument.class);
         version.change();
+    }
+
+    /** Makes agents refuse the credential that a removed member still has. Also forgets the revocations that have expired. */
+    void revoke(PeerDocument member) {
+        if (member.key() == null) return;
+        Instant now = clock.instant();
+        mongo.remove(Query.query(where(REMOVED_EXPIRY).lt(now)), BanDocument.class);
+        BanDocument.Removed removed = new BanDocument.Removed(member.id(), member.key(), now.plus(Credentials.LIFE));
+        Upsert.run(() -> mongo.save(new BanDocument(revocationOf(member), null, now, true, removed)));
+        version.change();
+    }
+
+    /** Ends the revocation of a member that has joined again with the same name and key. */
+    public void readmit(PeerDocument member) {
+        Query revocation = Query.query(where("_id").is(revocationOf(member)));
+        if (mongo.remove(revocation, BanDocument.class).getDeletedCount() > 0) version.change();
+    }
+
+    private static String revocationOf(PeerDocument member) {
+        return placeholder("removed", member.id() + " " + Text.of(member.key()));
+    }
+
+    private static String placeholder(String kind, String subject) {
+        return kind + "-" + HexFormat.of().formatHex(Digest.sha256(subject).toBytes(), 0, PLACEHOLDER_BYTES);
     }
 
     private void banOthers(PeerName name, byte[] key) {

@@ -23,12 +23,14 @@ public class Removal {
     private final PeerStore peers;
     private final Tokens tokens;
     private final Presence presence;
+    private final Bans bans;
     private final Clock clock;
 
-    Removal(PeerStore peers, Tokens tokens, Presence presence, Clock clock) {
+    Removal(PeerStore peers, Tokens tokens, Presence presence, Bans bans, Clock clock) {
         this.peers = peers;
         this.tokens = tokens;
         this.presence = presence;
+        this.bans = bans;
         this.clock = clock;
     }
 
@@ -48,6 +50,19 @@ public class Removal {
         return peers.find(name).filter(this::remove).isPresent();
     }
 
+    /** Like {@link #remove(PeerName)}, for a member that has not asked for it. Other agents then refuse its credential. */
+    public boolean expel(PeerName name) {
+        return peers.find(name).filter(this::expel).isPresent();
+    }
+
+    /** Marks the member first, because it could otherwise register again, which ends a revocation. */
+    private boolean expel(PeerDocument peer) {
+        if (!peers.markLeaving(peer, clock.instant())) return false;
+        bans.revoke(peer);
+        remove(peer);
+        return true;
+    }
+
     /** False when it is gone already; whoever may have taken the name since is left alone. */
     boolean remove(PeerDocument peer) {
         return end(peer, peers::remove);
@@ -56,7 +71,7 @@ public class Removal {
     /** Returns false, and changes nothing, if the member has a lease. */
     boolean removeIfOffline(PeerDocument peer) {
         if (!peers.markLeavingIfOffline(peer, clock.instant())) return false;
-        remove(peer);
+        expel(peer);
         return true;
     }
 

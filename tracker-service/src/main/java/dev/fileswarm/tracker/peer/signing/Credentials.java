@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 /** Makes credentials: the cluster's signed word that a name has a key, which peers check without the tracker. */
 @Component
 public class Credentials {
-    static final Duration LIFE = Duration.ofHours(24);
+    public static final Duration LIFE = Duration.ofHours(24);
 
     private final Cluster cluster;
     private final Clock clock;

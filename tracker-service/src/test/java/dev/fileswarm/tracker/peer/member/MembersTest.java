@@ -117,6 +117,31 @@ class MembersTest {
         assertThat(member.path("subscriptions")).isEmpty();
         former.api().get("/api/v1/peers").is(401);
         former.signIn(0, 0).isProblem(403, "bad-signature");
+        assertThat(revokedKeys("web-1")).containsExactly(former.key());
+    }
+
+    @Test
+    void the_credential_of_a_removed_machine_is_revoked_until_it_joins_again() {
+        TestInvitation invitation = TestInvitation.create(tracker, "uses", 0);
+        TestPeer removed = invitation.join("removed");
+        invitation.join("left").api().delete("/api/v1/peers/left").is(204);
+
+        operator.delete("/api/v1/peers/removed").is(204);
+
+        assertThat(revokedKeys("removed")).containsExactly(removed.key());
+        assertThat(revokedKeys("left")).isEmpty();
+        invitation.redeem(removed).is(201);
+        assertThat(revokedKeys("removed")).isEmpty();
+    }
+
+    private List<String> revokedKeys(String member) {
+        return operator.get("/api/v1/bans?limit=1000")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(ban -> ban.path("member").asString("").equals(member))
+                .map(ban -> ban.path("key").asString())
+                .toList();
     }
 
     @Test

@@ -69,6 +69,7 @@ final class LoopbackPeer implements AutoCloseable {
         this.pool = new PeerPool(
                 membership,
                 blocked::contains,
+                (_, _) -> false,
                 (content, _) -> sources.get(content),
                 transport,
                 lanes,
