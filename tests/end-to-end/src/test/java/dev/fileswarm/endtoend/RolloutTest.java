@@ -117,7 +117,8 @@ class RolloutTest {
     private void a_machine_that_was_off_catches_up_without_the_publisher(Running publisher, Running lastNode)
             throws IOException {
         lastNode.stop();
-        Fileswarm.Result pushed = push("five", "--wait").expect(0);
+        // The owner replaces the writer's version on purpose.
+        Fileswarm.Result pushed = push("five", "--wait", "--allow", "stale").expect(0);
         assertThat(pushed.out() + pushed.err()).containsPattern("offline.*rho-3|rho-3.*offline");
         push("five", "--wait", "--require", "all", "--timeout", "1s").expect(1);
         publisher.stop();
