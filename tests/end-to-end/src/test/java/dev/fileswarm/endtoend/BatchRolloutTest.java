@@ -58,7 +58,7 @@ class BatchRolloutTest {
     private void a_pause_holds_all_but_the_canaries_and_a_new_machine_gets_the_former_version() throws IOException {
         String strategy = "--canary @first --pause --batch 2 --wait --require canaries";
         assertThat(push(3, strategy).expect(3).err()).contains("no machine in @first subscribes to anna/app");
-        String token = network.tracker().await("operator +token ([^ ,]+)").group(1);
+        String token = network.tracker().operatorToken();
         network.home("anna")
                 .with("FILESWARM_OPERATOR_TOKEN", token)
                 .run("admin", "group", "add", "first", "node-4")

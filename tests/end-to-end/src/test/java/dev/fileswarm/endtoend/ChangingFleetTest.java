@@ -160,7 +160,7 @@ class ChangingFleetTest {
     }
 
     private String ephemeralLink() {
-        String token = network.tracker().await("operator +token ([^ ,]+)").group(1);
+        String token = network.tracker().operatorToken();
         return network.home("anna")
                 .with("FILESWARM_OPERATOR_TOKEN", token)
                 .run("admin", "invite", "--ephemeral", "--uses", "9")

@@ -94,8 +94,7 @@ class InstallLineTest {
             assertThat(browser.await("body").getText()).doesNotContain("curl", "fileswarm join");
 
             browser.open(link.replaceFirst("#.*", "#/invitations"));
-            browser.await("input[name=token]")
-                    .sendKeys(tracker.await("operator +token ([^ ,]+)").group(1) + "\n");
+            browser.await("input[name=token]").sendKeys(tracker.operatorToken() + "\n");
             browser.click("button", "Invite machines");
             browser.click("dialog button", "Create invitation");
             String invitation = browser.await("#join-link code").getText();

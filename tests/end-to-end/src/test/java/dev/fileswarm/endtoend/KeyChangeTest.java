@@ -44,9 +44,7 @@ class KeyChangeTest {
     void publishTwoVersions() throws IOException {
         network = Network.start(folder);
         operator = network.home("operator")
-                .with(
-                        "FILESWARM_OPERATOR_TOKEN",
-                        network.tracker().await("operator +token ([^ ,]+)").group(1));
+                .with("FILESWARM_OPERATOR_TOKEN", network.tracker().operatorToken());
         ownersAgent = network.peer("anna");
         web = subscriber("web", "--keep 3"); // the owner's last version outlasts a thief's two
         push("one", "--wait");

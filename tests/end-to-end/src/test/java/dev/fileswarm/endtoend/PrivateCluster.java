@@ -31,10 +31,8 @@ final class PrivateCluster implements AutoCloseable {
     PrivateCluster(Path folder) {
         this.folder = folder;
         network = Network.start(folder);
-        operator = new RestPeer(
-                network.trackerUrl(),
-                "operator",
-                network.tracker().await("operator +token ([^ ,]+)").group(1));
+        operator =
+                new RestPeer(network.trackerUrl(), "operator", network.tracker().operatorToken());
         anna = start("anna");
     }
 

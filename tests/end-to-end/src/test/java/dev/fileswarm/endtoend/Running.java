@@ -1,8 +1,12 @@
 package dev.fileswarm.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -193,5 +197,13 @@ final class Running implements AutoCloseable {
                 lines.notifyAll();
             }
         }
+    }
+
+    /** Reads the operator token from the file that this tracker's banner names. The banner must not show it. */
+    String operatorToken() {
+        Path file = Path.of(await("operator +token kept in (.+)").group(1));
+        String token = contentOf(file.toFile()).strip();
+        assertThat(output()).doesNotContain(token);
+        return token;
     }
 }

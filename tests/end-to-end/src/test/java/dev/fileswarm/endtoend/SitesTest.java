@@ -102,7 +102,7 @@ class SitesTest {
     }
 
     private Running startIn(String site, String name) {
-        String token = network.tracker().await("operator +token ([^ ,]+)").group(1);
+        String token = network.tracker().operatorToken();
         String link = network.home("operator")
                 .with("FILESWARM_OPERATOR_TOKEN", token)
                 .run("admin", "invite", "--site", site)

@@ -50,7 +50,7 @@ final class Tracker implements AutoCloseable {
     }
 
     String operatorToken() {
-        return running.await("operator +token ([^ ,]+)").group(1);
+        return running.operatorToken();
     }
 
     /** Frees all names. The members' artifacts, holdings and subscriptions go with them. */

@@ -43,7 +43,7 @@ class TrackerPageTest {
     static void start() throws IOException {
         Browser.require();
         network = Network.start(folder);
-        operatorToken = network.tracker().await("operator +token ([^ ,]+)").group(1);
+        operatorToken = network.tracker().operatorToken();
         network.peer("ann");
         ann = network.home("ann");
         browser = Browser.start(folder.resolve("browser"));

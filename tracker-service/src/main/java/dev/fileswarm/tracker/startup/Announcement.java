@@ -4,7 +4,6 @@ import dev.fileswarm.protocol.TrackerFile;
 import dev.fileswarm.tracker.admin.JoinLinks;
 import dev.fileswarm.tracker.install.InstallLine;
 import dev.fileswarm.tracker.startup.data.DataFolder;
-import dev.fileswarm.tracker.startup.data.OperatorToken;
 import dev.fileswarm.tracker.startup.data.ServerCertificate;
 import dev.fileswarm.tracker.startup.failure.StartFailure;
 import dev.fileswarm.tracker.startup.options.AdvertisedAddress;
@@ -31,7 +30,6 @@ record Announcement(
         TrackerOptions options,
         Path data,
         @Nullable ServerCertificate certificate,
-        OperatorToken operator,
         int port,
         int managementPort,
         @Nullable String joinSecret,
@@ -82,13 +80,13 @@ record Announcement(
                 "health",
                 "http://" + HostAddresses.urlHost(options.managementBind()) + ":" + managementPort
                         + "/actuator/health"));
-        lines.add(line("data", data + store(terminal)));
-        lines.add(line("access", access(terminal)));
+        lines.add(line("data", data + store()));
+        lines.add(line("access", access()));
         if (!options.isOpen()) lines.addAll(joining());
         if (terminal) lines.addAll(alternatives());
         if (terminal) lines.addAll(installing());
         if (!options.isOpen() && certificate != null) lines.add(line("with curl", curl(certificate)));
-        lines.add(line("operator", operatorToken(terminal)));
+        lines.add(line("operator", "token kept in " + TrackerFile.OPERATOR_TOKEN.in(data)));
         lines.add("fileswarm tracker listening on " + listeningUrl());
         return lines;
     }
@@ -128,18 +126,13 @@ record Announcement(
         return certificate == null ? "http" : "https";
     }
 
-    /** Scripts may match the piped banner, so its wording changes only if it is wrong. */
-    private String store(boolean terminal) {
-        if (options.mongoUri() != null)
-            return terminal ? " (the store is in MongoDB)" : " (accounts and files are in the MongoDB given)";
-        return terminal ? " (embedded store)" : " (embedded store: suits a team, not a city; --mongodb for more)";
+    private String store() {
+        return options.mongoUri() != null ? " (the store is in MongoDB)" : " (embedded store)";
     }
 
-    private String access(boolean terminal) {
-        String open = terminal
-                ? "open: anyone who can connect may read and register"
-                : "open: whoever reaches it may read and register";
-        String who = options.isOpen() ? open : "closed: join link needed";
+    private String access() {
+        String who =
+                options.isOpen() ? "open: anyone who can connect may read and register" : "closed: join link needed";
         return who + (certificate == null ? ", HTTP" : ", HTTPS");
     }
 
@@ -180,14 +173,6 @@ record Announcement(
     /** The pin authenticates the server; {@code --insecure} only skips the checks of issuer and host name. */
     private String curl(ServerCertificate pinned) {
         return "curl --insecure --pinnedpubkey '" + pinned.curlPin() + "' " + publicUrl() + "/api/v1/tracker";
-    }
-
-    /** People copy the join link from a terminal to pass it on, so the token is never shown beside it there. */
-    private String operatorToken(boolean terminal) {
-        Path file = TrackerFile.OPERATOR_TOKEN.in(data);
-        return operator.justMade() && !terminal
-                ? "token " + operator.text() + ", kept in " + file
-                : "token kept in " + file;
     }
 
     private static String line(String label, String value) {

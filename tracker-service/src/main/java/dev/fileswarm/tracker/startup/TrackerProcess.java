@@ -143,7 +143,6 @@ public final class TrackerProcess implements AutoCloseable {
                 options,
                 data.path(),
                 certificate,
-                operator,
                 ((WebServerApplicationContext) started).getWebServer().getPort(),
                 started.getEnvironment().getRequiredProperty("local.management.port", Integer.class),
                 started.getBean(StandingInvitation.class).secret().orElse(null),

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fileswarm.tracker.platform.Needs;
 import dev.fileswarm.tracker.startup.cli.TrackerCommand;
 import dev.fileswarm.tracker.startup.data.DataFolder;
-import dev.fileswarm.tracker.startup.data.OperatorToken;
 import dev.fileswarm.tracker.startup.data.ServerCertificate;
 import dev.fileswarm.tracker.startup.options.HostAddresses;
 import dev.fileswarm.tracker.startup.options.HostAddresses.Address;
@@ -86,9 +85,9 @@ class AnnouncementTest {
 
     @Test
     @Needs(Needs.Ability.POSIX_FILES)
-    void a_new_operator_token_is_printed_to_a_pipe_but_not_to_a_terminal() {
-        assertThat(print(true).out()).contains("/data/operator-token").doesNotContain("t0ken");
-        assertThat(print(false).out()).contains("  operator    token t0ken, kept in /data/operator-token\n");
+    void the_banner_names_the_file_of_the_operator_token() {
+        assertThat(List.of(print(true).out(), print(false).out()))
+                .allMatch(banner -> banner.contains("  operator    token kept in /data/operator-token\n"));
     }
 
     @Test
@@ -128,7 +127,6 @@ class AnnouncementTest {
                 options,
                 data,
                 options.isHttps() ? new ServerCertificate(data, data, new byte[32]) : null,
-                new OperatorToken("t0ken", true),
                 8420,
                 8421,
                 secret,
