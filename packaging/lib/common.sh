@@ -24,12 +24,12 @@ is_running() {
 # with_lock LOCK WORK COMMAND...: runs the command in a subshell, after any other process has finished that work.
 # The lock is a symbolic link whose target is the holder's pid and script, so a killed holder blocks nobody.
 with_lock() (
-    lock=$1 work=$2 own=$$:${0##*/} waiting=
+    lock=$1 activity=$2 own=$$:${0##*/} waiting=
     shift 2
     until ln -s "$own" "$lock" 2>/dev/null; do
         holder=$(readlink "$lock") || { ln -s "$own" "$lock" && break; } || holder=$(readlink "$lock") || die "cannot create $lock"
         if [ "$holder" != "$own" ] && is_running "${holder%%:*}" "${holder#*:}"; then
-            [ -n "$waiting" ] || say "waiting for the $work that process ${holder%%:*} runs"
+            [ -n "$waiting" ] || say "waiting for the $activity that process ${holder%%:*} runs"
             waiting=1
             sleep 1
         elif [ "$(readlink "$lock")" = "$holder" ]; then

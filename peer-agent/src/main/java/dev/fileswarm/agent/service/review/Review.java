@@ -131,7 +131,7 @@ public final class Review {
                 Advice.of("rename them"));
     }
 
-    /** @param audience such as {@code reader} */
+    /** Adds the findings of a search for secrets. The audience is a word such as {@code reader}. */
     public void addSecrets(String audience, PathSample credentials, PathSample restricted, String remedy) {
         String exposed = "every " + audience + " could read these ";
         add(Kind.SECRET, credentials, names -> exposed + "likely secrets: " + names, Advice.of(remedy));

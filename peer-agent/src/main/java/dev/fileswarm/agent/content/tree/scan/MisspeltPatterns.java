@@ -185,7 +185,7 @@ public final class MisspeltPatterns {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** The scan reports an unreadable path, unless a pattern leaves it out. */
+            // The scan reports an unreadable path, unless a pattern leaves it out.
             @Override
             public FileVisitResult visitFileFailed(Path path, IOException failure) {
                 if (!path.equals(root)) visit(path, Files.isDirectory(path));
