@@ -31,7 +31,6 @@ class AdviceSourcesTest {
     /** Classes that handle the program's name itself, or write help, files or the hub gateway's answers. */
     private static final Set<String> VERBATIM_CLASSES = Set.of(
             "Advice",
-            "EarlierWording",
             "WordWrap",
             "CompletionScript",
             "HelpJson",

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.offer;
 
+import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.base.time.WorkBudget;
 import dev.fileswarm.agent.content.hash.FileStamp;
@@ -247,11 +248,6 @@ public final class Shares implements AutoCloseable {
                         public void check(Path file) throws IOException, InterruptedException {
                             try {
                                 screen.check(Map.of(folder, List.of(file)));
-                            } catch (Refusal e) {
-                                throw new IOException(
-                                        String.join("; ", e.texts()) + "; to offer it anyway: fileswarm offer "
-                                                + ShellWord.of(file) + " " + e.options(),
-                                        e);
                             } catch (AgentException e) {
                                 throw new IOException(e.getMessage(), e);
                             }
@@ -264,7 +260,11 @@ public final class Shares implements AutoCloseable {
 
                         @Override
                         public void cannotShare(Path file, IOException refusal) {
-                            people.say(file + " is not offered: " + why(refusal));
+                            Advice reason = refusal.getCause() instanceof Refusal found
+                                    ? Advice.of(String.join("; ", found.texts()) + "; to offer it anyway: ")
+                                            .command("offer " + ShellWord.of(file) + " " + found.options())
+                                    : Advice.of(why(refusal));
+                            people.say(Advice.of(file + " is not offered: ").and(reason));
                         }
 
                         @Override
