@@ -101,8 +101,11 @@ unpack_tracker() {
 extract_tracker() {
     is_built || die "nothing is built yet: run 'fileswarm build'"
     if is_tracker_unpacked; then return; fi
-    rm -rf "${unpacked_tracker_jar%/*}"
+    unpacked=${unpacked_tracker_jar%/*}
+    # The jar goes first and the new folder arrives whole, so an interruption leaves nothing that looks unpacked.
+    rm -rf "$unpacked_tracker_jar" "$unpacked" "$unpacked.new"
     "$java_home/bin/java" -XX:TieredStopAtLevel=1 -Djarmode=tools -jar "$executable_tracker_jar" \
-        extract --destination "${unpacked_tracker_jar%/*}" >&2 || die "cannot unpack $executable_tracker_jar"
+        extract --destination "$unpacked.new" >&2 || die "cannot unpack $executable_tracker_jar"
+    mv "$unpacked.new" "$unpacked"
     touch "$unpacked_tracker_jar"
 }

@@ -167,7 +167,7 @@ class LauncherTest {
         assertThat(maven.toFile().setExecutable(true)).isTrue();
         Files.writeString(folder.resolve("jdk/bin/java"), """
                 #!/bin/sh
-                case $* in *jarmode*) mkdir tracker-service/target/fileswarm-tracker ;; *) echo started ;; esac
+                case $* in *jarmode*) for last; do :; done; mkdir "$last" ;; *) echo started ;; esac
                 """);
         Files.createSymbolicLink(folder.resolve("jdk/bin/javac"), Path.of("java"));
         Files.createSymbolicLink(
@@ -184,6 +184,33 @@ class LauncherTest {
         assertThat(folder.resolve("second.err")).content().contains("waiting for the build that process");
         assertThat(folder.resolve("second.out")).hasContent("started");
         assertThat(folder.resolve("builds")).hasContent("build");
+    }
+
+    @Test
+    void a_tracker_that_was_unpacked_in_part_is_never_started() throws IOException {
+        Path target = Files.createDirectories(folder.resolve("tracker-service/target"));
+        Files.createFile(target.resolve("fileswarm-tracker.jar"));
+        Files.createFile(
+                Files.createDirectories(folder.resolve("peer-agent/target")).resolve("fileswarm-agent.jar"));
+        // The first attempt to unpack ends in the middle of the jar.
+        Files.writeString(folder.resolve("jdk/bin/java"), """
+                #!/bin/sh
+                for last; do :; done
+                mkdir -p "$last"
+                if [ -e tried ]; then echo whole >"$last/fileswarm-tracker.jar"; exit; fi
+                touch tried "$last/fileswarm-tracker.jar"
+                exit 130
+                """);
+        String unpack = "cd \"${0%/*}\" && tar -cf - fileswarm build/programs.sh packaging/lib | tar -C FOLDER -xf -"
+                + " && cd FOLDER && exec ./fileswarm unpack";
+        Fileswarm unpacking = fileswarm.through("sh", "-c", unpack.replace("FOLDER", folder.toString()));
+        Path jar = target.resolve("fileswarm-tracker/fileswarm-tracker.jar");
+
+        unpacking.run().expect(1);
+        assertThat(jar).doesNotExist();
+
+        unpacking.run().expect(0);
+        assertThat(jar).hasContent("whole");
     }
 
     private String options(String... arguments) {
