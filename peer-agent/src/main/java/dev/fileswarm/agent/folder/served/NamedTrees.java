@@ -15,12 +15,25 @@ import java.util.stream.Stream;
 public record NamedTrees(SharedTrees trees) {
     /** Returns the words of {@code withdraw} that name no copy, for a home whose agent is not running. */
     public static List<String> namingNoStoredTree(Path storeFolder, List<String> words) throws IOException {
-        List<ServedCopy> copies = new ArrayList<>(StoredTrees.list(storeFolder));
-        for (ServedCopyFolder folder : ServedCopyFolder.list(storeFolder))
-            folder.pending().ifPresent(copies::add);
+        List<ServedCopy> copies = stored(storeFolder);
         return words.stream()
                 .filter(word -> copies.stream().noneMatch(copy -> copy.isNamedBy(word)))
                 .toList();
+    }
+
+    /** Returns the references of a home's copies that the words name, including the snapshots that they would leave alone. */
+    public static List<String> referencesNamedBy(Path storeFolder, List<String> words) throws IOException {
+        return stored(storeFolder).stream()
+                .filter(copy -> words.stream().anyMatch(copy::isNamedBy))
+                .map(copy -> copy.reference().toString())
+                .toList();
+    }
+
+    private static List<ServedCopy> stored(Path storeFolder) throws IOException {
+        List<ServedCopy> copies = new ArrayList<>(StoredTrees.list(storeFolder));
+        for (ServedCopyFolder folder : ServedCopyFolder.list(storeFolder))
+            folder.pending().ifPresent(copies::add);
+        return copies;
     }
 
     /** Whether a word of {@code withdraw} names a copy. */

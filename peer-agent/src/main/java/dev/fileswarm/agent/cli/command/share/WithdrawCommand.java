@@ -164,9 +164,10 @@ public final class WithdrawCommand extends Command {
                     : e.reworded("a part of an artifact cannot be withdrawn by itself", containing.getFirst());
         }
         for (String word : ofUnfinished) withdrawn.addAll(withdrawOrCancel(word, namedBy(word, unfinished)));
-        for (Share share : withdrawn) {
-            output().line("withdrew " + share.name() + (output().isForPerson() ? "" : "  " + share.content()));
-        }
+        withdrawn.stream()
+                .map(share -> "withdrew " + share.name() + (output().isForPerson() ? "" : "  " + share.content()))
+                .distinct() // a version may have several copies here
+                .forEach(output()::line);
         watched.removeAll(Watches.storedPaths(home().file(HomeFile.STORE)));
         for (String path : watched) {
             if (!syncs.report(path))
@@ -267,7 +268,23 @@ public final class WithdrawCommand extends Command {
                 store, NamedTrees.namingNoStoredTree(store, Watches.namingNoStoredWatch(store, named))));
         AgentService agent = agent().start();
         if (!force && !forget) confirmLoss(agent.trees().lastCopies(named));
-        return agent.withdraw(named);
+        try {
+            return agent.withdraw(named);
+        } catch (AgentException e) {
+            if (!e.is(ErrorCode.BAD_REFERENCE)) throw e;
+            // The agent advises a snapshot's full name, which is not enough for an only copy.
+            List<Reference> last =
+                    agent.trees().lastCopies(NamedTrees.referencesNamedBy(home().file(HomeFile.STORE), named));
+            if (last.isEmpty()) throw e;
+            String version = ShellWord.of(last.getFirst());
+            throw e.reworded(
+                    last.getFirst()
+                            + " is served from a snapshot, which withdrawing deletes, and no other copy is known",
+                    Advice.of("to delete it: ")
+                            .command("withdraw " + version + " --force")
+                            .and("; or save it first: ")
+                            .command("get " + version));
+        }
     }
 
     private void confirmLoss(List<Reference> versions) {

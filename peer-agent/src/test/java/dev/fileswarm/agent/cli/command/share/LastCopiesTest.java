@@ -27,6 +27,23 @@ class LastCopiesTest extends TwoWritersFixture {
     }
 
     @Test
+    void the_first_advice_for_an_only_copy_works() {
+        ok(anna.typing("dump\n").run("push", "-", "till.sql"));
+
+        assertThat(failed(anna.run("withdraw", "till.sql"))).contains("withdraw anna/till.sql:v1 --force");
+
+        ok(anna.run("withdraw", "anna/till.sql:v1", "--force"));
+    }
+
+    @Test
+    void a_version_with_two_copies_here_is_reported_once() {
+        ok(anna.typing("dump\n").run("push", "-", "stock.sql"));
+        ok(anna.run("get", "anna/stock.sql", "--into", folder.resolve("saved").toString()));
+
+        assertThat(anna.run("withdraw", "anna/stock.sql:v1").out()).containsOnlyOnce("withdrew anna/stock.sql:v1");
+    }
+
+    @Test
     void a_snapshot_goes_at_once_if_its_folder_or_another_machine_has_the_version() throws IOException {
         for (String text : new String[] {"v2", "v3", "v4"}) {
             Files.writeString(annas.resolve("plan"), text);
