@@ -149,6 +149,12 @@ class PageTest {
         }
         browser.reload();
         browser.click("button[aria-label='Stop sharing pete/data:v3']");
+        browser.await("dialog h2", "Stop sharing pete/data?");
+        browser.click("dialog label", "pete/data:v3");
+        browser.confirm("Stop sharing");
+        browser.await("body", "Nothing was selected");
+
+        browser.click("button[aria-label='Stop sharing pete/data:v3']");
         browser.await("dialog", "pete/data:v1");
         assertThat(browser.texts("dialog label:has(:checked)")).containsExactly("pete/data:v3");
         assertThat(browser.texts("dialog label"))
@@ -188,7 +194,10 @@ class PageTest {
         browser.click("nav a", "Sharing");
         browser.click("button[aria-label='Stop sharing pete/slip.txt:v1']");
         browser.await("dialog", "1 link for guests will stop working");
-        assertThat(browser.texts("dialog li")).containsExactly("pete/slip.txt:v1/slip.txt");
+        assertThat(browser.texts("dialog li"))
+                .singleElement()
+                .asString()
+                .matches("pete/slip.txt:v1/slip.txt \\(link \\S+, expires .+\\)");
         checkLook("agent-stop-linked");
         browser.confirm("Stop sharing");
         browser.awaitGone(ROW, "pete/slip.txt");
@@ -426,7 +435,7 @@ class PageTest {
                 .contains(".env");
         checkLook("agent-watch");
         browser.click(".notice button", "Review");
-        browser.await("dialog [role=alert]", ".env");
+        assertThat(browser.await("dialog [role=alert]", ".env").getText()).contains("Every ");
         browser.click("dialog button", "Push anyway");
         browser.confirm("Done");
         browser.await(ROW, "Up to date");

@@ -85,7 +85,10 @@ class SyncPageTest {
         browser.click("dialog button", "Share");
         assertThat(browser.await("dialog", "name this one report-2").getText()).contains("every machine can read");
         assertThat(other.toFile().list()).containsExactly("salaries.txt");
-        browser.confirm("Done");
+        assertThat(browser.await("dialog input[name=name]").getDomProperty("value"))
+                .isEqualTo("report-2");
+        assertThat(browser.texts("dialog label:has(:checked)")).containsExactly("sam");
+        browser.click("dialog button", "Cancel");
     }
 
     private void accept() throws IOException {

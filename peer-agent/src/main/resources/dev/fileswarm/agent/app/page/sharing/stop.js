@@ -1,9 +1,10 @@
 // The question before this machine stops sharing files or folders.
 
 import { confirmAction } from '/kit/dialog.js';
-import { count } from '/kit/format.js';
+import { count, moment } from '/kit/format.js';
 import { naturalOrder } from '/kit/order.js';
 import { html, useState } from '/kit/preact.js';
+import { toast } from '/kit/toast.js';
 import { post } from '/page/agent/api.js';
 
 /** @import { Served, Watch } from '/page/agent/types.js' */
@@ -53,9 +54,11 @@ export async function chooseWithdrawn(candidates, meant, all, watches) {
       ${snapshots.map((item) => html`<label class="option"><input type="checkbox" checked=${chosen.includes(item)} onChange=${() => toggle(item)} /><bdi>${item.name}</bdi>${lastCopies.includes(item.name) && ' (the only copy)'}</label>`)}
     </div>`;
   }
-  const title = snapshots.length > 0 ? 'Stop sharing this folder?' : `Stop sharing ${count(inPlace.length, 'item')}?`;
+  const title = `Stop sharing ${snapshots.length > 0 ? snapshots[0].name.replace(/:v\d+$/, '') : count(inPlace.length, 'item')}?`;
   const isConfirmed = await confirmAction({ title, text: html`<${Question} />`, action: 'Stop sharing', danger: true });
-  return isConfirmed ? [...inPlace, ...deleted] : [];
+  if (!isConfirmed) return [];
+  if (inPlace.length + deleted.length === 0) toast('Nothing was selected, so everything is still shared.');
+  return [...inPlace, ...deleted];
 }
 
 /**
@@ -80,7 +83,7 @@ function EndingLinks({ links }) {
   return html`
     <p>${count(links.length, 'link')} for guests will stop working:</p>
     <ul>
-      ${links.map((link) => html`<li key=${link.name}><bdi>${link.subject}</bdi></li>`)}
+      ${links.map((link) => html`<li key=${link.name}><bdi>${link.subject}</bdi> (link ${link.name}, expires ${moment(link.expires)})</li>`)}
     </ul>
   `;
 }

@@ -108,6 +108,6 @@ export function Findings({ title, findings }) {
   if (findings.length === 0) return null;
   const remedies = new Set(findings.map(({ remedy }) => remedy).filter((remedy) => remedy && !/--|fileswarm /.test(remedy)));
   return html`<${Notice} tone="warning" title=${title}>
-    ${findings.map(({ text }) => html`<p class="wrap">${text}</p>`)} ${[...remedies].map((remedy) => html`<p class="wrap">${sentence(remedy)}</p>`)}
+    ${findings.map(({ text }) => html`<p class="wrap">${sentence(text)}</p>`)} ${[...remedies].map((remedy) => html`<p class="wrap">${sentence(remedy)}</p>`)}
   <//>`;
 }

@@ -43,9 +43,17 @@ function ShareDialog({ onClose }) {
 export function MembersDialog({ title, path, name, onClose }) {
   const { status, watches } = useAgent();
   const [request, setRequest] = useState(/** @type {?SyncRequest} */ (null));
+  const [refused, setRefused] = useState(/** @type {?(SyncRequest & {reason: string})} */ (null));
   /** @type {?People | undefined} */
   const people = usePoll((signal) => get('people', signal), Infinity).data;
-  if (request) return html`<${SyncTask} title=${title} request=${request} onClose=${onClose} />`;
+  if (request) {
+    /** @param {string} reason */
+    const reopen = (reason) => {
+      setRefused({ ...request, name: /; name this one (\S+),/.exec(reason)?.[1] ?? request.name, reason });
+      setRequest(null);
+    };
+    return html`<${SyncTask} title=${title} request=${request} onNameRefused=${reopen} onClose=${onClose} />`;
+  }
 
   /** @param {FormData} fields */
   function submit(fields) {
@@ -53,17 +61,20 @@ export function MembersDialog({ title, path, name, onClose }) {
     setRequest({ path, name: String(fields.get('name') ?? name), writers: listed('writers'), readers: listed('readers') });
   }
   const others = people?.online.filter((peer) => peer !== status.name) ?? [];
+  const writers = refused?.writers ?? [];
+  const offline = writers.filter((peer) => !others.includes(peer));
   const isSynced = watches.some((watch) => watch.sync && watch.path === path);
   const actions = html`<button type="button" onClick=${onClose}>Cancel</button><button class="primary">Share</button>`;
   return html`<${Dialog} title=${title} onClose=${onClose} onSubmit=${submit} actions=${actions}>
+    ${refused && html`<${Notice} tone="warning"><span class="wrap">${refused.reason}</span><//>`}
     <p class="wrap">Keeps <bdi class="mono">${path}</bdi> the same on this machine and on those that you choose.</p>
     <fieldset class="members">
       <legend>People who can edit</legend>
-      ${others.map((peer) => html`<label class="option"><input type="checkbox" name="writers" value=${peer} />${peer}</label>`)}
-      <label class="field">Machines that are offline now (optional) <input name="writers" placeholder="ben, carl" spellcheck=${false} /></label>
+      ${others.map((peer) => html`<label class="option"><input type="checkbox" name="writers" value=${peer} defaultChecked=${writers.includes(peer)} />${peer}</label>`)}
+      <label class="field">Machines that are offline now (optional) <input name="writers" placeholder="ben, carl" spellcheck=${false} defaultValue=${offline.join(', ')} /></label>
     </fieldset>
-    <label class="field">People who only receive (optional) <input name="readers" placeholder="dora, @lab" spellcheck=${false} /></label>
-    ${!isSynced && html`<label class="field">Name <input name="name" required spellcheck=${false} defaultValue=${name} /></label>`}
+    <label class="field">People who only receive (optional) <input name="readers" placeholder="dora, @lab" spellcheck=${false} defaultValue=${refused?.readers.join(', ') ?? ''} /></label>
+    ${!isSynced && html`<label class="field">Name <input name="name" required spellcheck=${false} defaultValue=${refused?.name ?? name} /></label>`}
   <//>`;
 }
 
@@ -126,9 +137,9 @@ export function JoinDialog({ invitation, onClose }) {
 /**
  * A folder that has files already is merged only after a preview.
  *
- * @param {{title: string, request: SyncRequest, onStarted?: () => void, onClose: () => void}} props
+ * @param {{title: string, request: SyncRequest, onStarted?: () => void, onNameRefused?: (reason: string) => void, onClose: () => void}} props
  */
-function SyncTask({ title, request, onStarted, onClose }) {
+function SyncTask({ title, request, onStarted, onNameRefused, onClose }) {
   const [step, setStep] = useState(/** @type {'start' | 'preview' | 'merge'} */ ('start'));
   if (step === 'preview') {
     /** @param {{isPublic: boolean, fetched: number, published: number, setAside: number}} preview */
@@ -150,6 +161,6 @@ function SyncTask({ title, request, onStarted, onClose }) {
       ${invited.length > 0 && html`<p class="wrap">Invited: ${invited.join(', ')}. They accept on their own page.</p>`}
     <//>`;
   }
-  const onRefusal = step === 'start' ? { 'file-exists': () => setStep('preview') } : {};
+  const onRefusal = { ...(step === 'start' && { 'file-exists': () => setStep('preview') }), ...(onNameRefused && { 'name-refused': onNameRefused }) };
   return html`<${TaskDialog} key=${step} title=${title} route="syncs" anyway="Share anyway" request=${{ ...request, keepBoth: step === 'merge' }} outcome=${outcome} onRefusal=${onRefusal} onClose=${onClose} />`;
 }
