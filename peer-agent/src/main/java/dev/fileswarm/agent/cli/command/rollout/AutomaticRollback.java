@@ -30,7 +30,7 @@ final class AutomaticRollback implements RolloutWatch.FailureHandler {
 
     @Override
     public CommandFailure handle(RolloutSnapshot snapshot, @Nullable Long rollbackTarget) throws InterruptedException {
-        CommandFailure failure = new RolloutFailures(invocation.output()).failed(snapshot, rollbackTarget);
+        CommandFailure failure = new RolloutFailures(invocation).failed(snapshot, rollbackTarget);
         // A nightly push of unchanged files must not take back a version that has served for weeks.
         if (isRepeat && snapshot.rollout().released())
             return skipped(

@@ -4,6 +4,7 @@ import dev.fileswarm.agent.base.model.Count;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
+import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.output.ReasonLines;
 import dev.fileswarm.agent.cli.output.VersionText;
@@ -20,6 +21,7 @@ import dev.fileswarm.agent.tracker.artifact.Rollout;
 import dev.fileswarm.agent.tracker.artifact.Subscriber;
 import dev.fileswarm.protocol.name.Reference;
 import dev.fileswarm.protocol.rollout.Health;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,10 +42,12 @@ final class RolloutFailures {
     private static final int MAX_REASONS = 3;
     private static final Pattern UNANSWERED_CHECK = Pattern.compile(" check .*(timed out after|got no answer)");
 
+    private final Invocation invocation;
     private final Output output;
 
-    RolloutFailures(Output output) {
-        this.output = output;
+    RolloutFailures(Invocation invocation) {
+        this.invocation = invocation;
+        this.output = invocation.output();
     }
 
     void requireReached(WatchResult result, RolloutId id, Goal goal, RolloutWatch.FailureHandler onFailure)
@@ -78,7 +82,27 @@ final class RolloutFailures {
                 rollout.halted() ? ErrorCode.ROLLOUT_HALTED : ErrorCode.ROLLOUT_FAILED,
                 message,
                 failed.isEmpty() ? pastCause(snapshot) : reasons(failed),
-                remedy(snapshot).and(rollBack));
+                mayControl(rollout)
+                        ? remedy(snapshot).and(rollBack)
+                        : Advice.of("tell " + rollout.owner()
+                                + "; only the owner and the writers can retry the rollout or roll it back"));
+    }
+
+    /** False only if this machine is known to be neither the owner nor a writer. */
+    private boolean mayControl(Rollout rollout) {
+        if (invocation.isJob()) return true;
+        try {
+            String self = invocation.config().name().map(Object::toString).orElse("");
+            return rollout.owner().value().equals(self)
+                    || invocation
+                            .member()
+                            .read(tracker -> tracker.artifacts().writers(rollout.owner(), rollout.name()))
+                            .stream()
+                            .flatMap(list -> list.writers().stream())
+                            .anyMatch(writer -> writer.name().value().equals(self) && writer.lastNumber() == null);
+        } catch (IOException e) {
+            return true;
+        }
     }
 
     /** The same, for a command that does not roll back. It also says which version the machines are left with. */

@@ -68,7 +68,7 @@ final class RolloutWatch implements RolloutsService.WatchListener {
      */
     static Map<String, Object> await(Invocation invocation, RolloutId id, Goal goal)
             throws IOException, AgentException, InterruptedException {
-        return await(invocation, id, goal, new RolloutFailures(invocation.output())::failedWithoutRollback);
+        return await(invocation, id, goal, new RolloutFailures(invocation)::failedWithoutRollback);
     }
 
     /** The same, with another reaction to a halt or failure. */
@@ -82,11 +82,11 @@ final class RolloutWatch implements RolloutsService.WatchListener {
     static Map<String, Object> resume(Invocation invocation, RolloutId id, Goal goal, long startNanos)
             throws IOException, AgentException, InterruptedException {
         return new RolloutWatch(invocation, id, goal, startNanos)
-                .run(new RolloutFailures(invocation.output())::failedWithoutRollback);
+                .run(new RolloutFailures(invocation)::failedWithoutRollback);
     }
 
     private Map<String, Object> run(FailureHandler onFailure) throws IOException, AgentException, InterruptedException {
-        new RolloutFailures(output).requireReached(untilInterrupted(), id, goal, onFailure);
+        new RolloutFailures(invocation).requireReached(untilInterrupted(), id, goal, onFailure);
         return fields;
     }
 

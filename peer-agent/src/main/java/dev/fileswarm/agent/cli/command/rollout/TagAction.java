@@ -98,7 +98,7 @@ abstract class TagAction extends Command {
         /** Adds what the table leaves out. A pipe's stdout has only the table. */
         private void advise(RolloutSnapshot snapshot) throws IOException {
             if (snapshot.rollout().failed()) {
-                CommandFailure failure = new RolloutFailures(output())
+                CommandFailure failure = new RolloutFailures(invocation())
                         .failed(
                                 snapshot,
                                 RolloutWatch.inThisProcess(invocation()).rollbackTarget(snapshot));
@@ -146,7 +146,7 @@ abstract class TagAction extends Command {
                         ask(this, owned, tracker -> tracker.rollouts().promote(owner, reference.name(), tag)),
                         goal);
             else if (rollout.rolling() || rollout.released()) resume("no promotion is needed for", rollout, goal);
-            else throw new RolloutFailures(output()).notPaused(rollout);
+            else throw new RolloutFailures(invocation()).notPaused(rollout);
         }
     }
 

@@ -869,6 +869,18 @@ class RolloutCommandsTest {
                 .doesNotContain("fix the cause");
     }
 
+    @Test
+    void only_a_writer_is_advised_to_retry() {
+        rollouts.play(Step.of("released", "web failed crash"));
+
+        assertThat(ok(ben, "rollout status anna/NAME").err())
+                .contains("tell anna")
+                .doesNotContain("rollout retry", "rollback");
+
+        ok(anna, "writers NAME add ben");
+        assertThat(ok(ben, "rollout status anna/NAME").err()).contains("rollout retry");
+    }
+
     private CommandLineRunner terminal() {
         return new CommandLineRunner(folder)
                 .with("FILESWARM_HOME", anna.home().toString())
