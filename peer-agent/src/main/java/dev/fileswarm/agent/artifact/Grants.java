@@ -2,6 +2,7 @@ package dev.fileswarm.agent.artifact;
 
 import dev.fileswarm.agent.content.store.Catalogue;
 import dev.fileswarm.agent.peer.transfer.OwnGrants;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.swarm.library.Library;
 import dev.fileswarm.agent.tracker.ArtifactClient;
 import dev.fileswarm.agent.tracker.event.FeedEvent;
@@ -138,6 +139,14 @@ public final class Grants implements OwnGrants, PresenceListener, FeedListener, 
     /** Gets a grant for a private scope unless there is one, and renews it from then on. */
     void obtain(Reference artifact, Scope scope) throws TrackerException {
         if (!mayRead(scope)) renew(artifact);
+    }
+
+    /** Does the same for the artifact of a version. A public version may be from before its artifact became private. */
+    void obtainFor(ArtifactVersion version) throws TrackerException {
+        Reference artifact = version.artifact().latest();
+        if (version.scope().isPrivate()) obtain(artifact, version.scope());
+        else if (!isKnown(artifact)
+                && tracker.readers(version.owner(), artifact.name()).isPresent()) renew(artifact);
     }
 
     /** Holds the lock during the call, so that an older answer cannot replace a newer one. */

@@ -60,7 +60,7 @@ public final class VersionLookup {
     public ResolvedVersion resolve(Reference reference, TagReading reading) throws AgentException, IOException {
         try {
             ResolvedVersion resolved = resolver.resolve(reference, reading);
-            obtainGrant(resolved.version());
+            grants.obtainFor(resolved.version());
             return resolved;
         } catch (TrackerException e) {
             if (!e.isPassing()) throw calls.explain(e, reference);
@@ -78,13 +78,9 @@ public final class VersionLookup {
         return calls.explaining(asked, () -> {
             resolver.accept(asked, move);
             ArtifactVersion version = ArtifactVersion.of(move.version());
-            obtainGrant(version);
+            grants.obtainFor(version);
             return version;
         });
-    }
-
-    private void obtainGrant(ArtifactVersion version) throws TrackerException {
-        grants.obtain(version.artifact().latest(), version.scope());
     }
 
     /** Lists verified versions of the referenced artifact, newest first. The reference's version or tag is ignored. */

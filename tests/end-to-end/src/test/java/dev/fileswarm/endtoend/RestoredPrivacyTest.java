@@ -66,4 +66,32 @@ class RestoredPrivacyTest {
             cluster.get("ben", true, "anna/model").expect(0);
         }
     }
+
+    @Test
+    void a_reader_that_gets_a_public_version_after_the_change_stops_serving_it_too(@TempDir Path folder)
+            throws IOException {
+        try (PrivateCluster cluster = new PrivateCluster(folder)) {
+            cluster.start("ben");
+            cluster.start("eve");
+            cluster.anna.run("push", cluster.source("model", "first"), "model").expect(0);
+            cluster.anna.run("push", cluster.source("open", "open"), "open").expect(0);
+            Path journal = folder.resolve("tracker-home/tracker/store/store.journal");
+            byte[] backup = Files.readAllBytes(journal);
+
+            cluster.anna.run("readers", "model", "add", "ben").expect(0);
+            cluster.get("ben", true, "anna/model").expect(0);
+            cluster.get("ben", true, "anna/open").expect(0);
+            cluster.subscribe("ben", "anna/model:unused"); // shows when ben has lost his grant
+            cluster.stop("anna");
+            cluster.network.tracker().stop();
+            cluster.stop("ben");
+            Files.write(journal, backup);
+            cluster.network.startTrackerAgain();
+            cluster.start("ben");
+            cluster.awaitRevocation("ben");
+
+            cluster.get("eve", true, "anna/open").expect(0);
+            assertThat(cluster.get("eve", false, "anna/model").status()).isNotZero();
+        }
+    }
 }
