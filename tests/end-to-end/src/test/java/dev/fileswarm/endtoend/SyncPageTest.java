@@ -150,7 +150,7 @@ class SyncPageTest {
         sam.run("push", lab.toString(), "--watch").expect(0);
         sam.run("writers", "lab", "add", "sara").expect(0);
         sara.run("get", "sam/lab", "-o", copy.toString()).expect(0);
-        Files.writeString(copy.resolve("b.txt"), "by Sara");
+        Files.writeString(copy.resolve("b.txt"), "for the lab");
         sara.run("push", copy.toString(), "sam/lab").expect(0);
 
         browser.click("nav a", "Sharing");
@@ -163,6 +163,6 @@ class SyncPageTest {
         browser.click("button", "Download v2");
         browser.await("dialog", "You have lab in " + lab);
         browser.confirm("Update");
-        awaitText(lab.resolve("b.txt"), "by Sara");
+        awaitText(lab.resolve("b.txt"), "for the lab");
     }
 }
