@@ -32,9 +32,7 @@ class WatchScriptTest extends RolloutFixture {
         TestPeer web = subscriber("web");
         start(6, Map.of()).report(web, "live");
         ProcessBuilder bash = new ProcessBuilder("bash", "-c", script()).redirectErrorStream(true);
-        bash.environment()
-                .putAll(Map.of(
-                        "api", tracker().url() + "/api/v1", "token", peer("ci").token(), "no_proxy", "*"));
+        bash.environment().putAll(Map.of("api", tracker().url() + "/api/v1", "token", ann.token(), "no_proxy", "*"));
         Process job = bash.start();
         try {
             start(7, Map.of()).report(web, state, "reason", "no \"space\" left");

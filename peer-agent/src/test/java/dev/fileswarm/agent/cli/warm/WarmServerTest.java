@@ -211,7 +211,7 @@ class WarmServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"versions anna/model", "push . model"})
+    @ValueSource(strings = {"versions anna/model", "push . anna/model"})
     void a_command_in_the_agent_never_starts_another_agent(String line) throws Exception {
         Files.writeString(Files.createDirectory(user.home()).resolve("config.toml"), "name = \"anna\"\n");
         server.close();

@@ -44,7 +44,7 @@ class BrowsingTest {
         ODD_NAMES.forEach(name -> docs.file(name, name));
         String source = docs.writeFolder(folder.resolve("docs")).toString();
         succeed(anna, "push", source, "docs");
-        succeed(anna, "push", source, "ben");
+        succeed(anna, "push", source, "ben", "--allow", "name");
         succeed(
                 anna,
                 "push",
