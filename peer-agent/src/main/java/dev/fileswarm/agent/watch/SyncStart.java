@@ -219,6 +219,27 @@ final class SyncStart {
         return files.get();
     }
 
+    /** A user who names members expects that no other machine can read the folder. */
+    void reviewMembers() throws AgentException {
+        List<String> members = Stream.concat(request.writers().stream(), request.readers().stream())
+                .distinct()
+                .toList();
+        if (version == null || members.isEmpty() || hasReaders()) return;
+        Review review = new Review(allowed);
+        review.add(
+                Kind.PUBLIC,
+                settings.artifact() + " is public, so every machine could read each later edit, not only "
+                        + String.join(", ", members),
+                Advice.of("to make it private first: ")
+                        .command("readers " + ShellWord.of(settings.artifact()) + " add " + members.getFirst()));
+        review.enforce("synced");
+    }
+
+    /** Whether the artifact is private now. Its current version may be from its public time. */
+    private boolean hasReaders() throws AgentException {
+        return parts.sync().artifacts().readers().find(settings.artifact().latest()).isPresent();
+    }
+
     /** Reviews the files that a merge would publish, before it changes the folder. What concerns the tag is left to the first push. */
     void reviewMerge(AgentListener listener) throws AgentException, IOException, InterruptedException {
         if (version == null
@@ -330,7 +351,7 @@ final class SyncStart {
         Reference artifact = settings.artifact().latest();
         for (String writer : request.writers())
             parts.sync().artifacts().writers().add(artifact, new PeerName(writer));
-        if (version == null || !version.scope().isPrivate()) return;
+        if (version == null || request.readers().isEmpty() || !hasReaders()) return;
         for (String reader : request.readers())
             parts.sync().artifacts().readers().add(artifact, reader);
     }

@@ -168,6 +168,7 @@ public final class Watches implements AutoCloseable {
         start(WatchTiming.STANDARD);
         SyncStart start = new SyncStart(parts, request, records());
         Reference tag = start.settings().target();
+        start.reviewMembers();
         start.reviewMerge(listener);
         whilePaused(tag, stopped -> {
             WatchRecord received = start.receive(recordOf(stopped), store::save, listener);

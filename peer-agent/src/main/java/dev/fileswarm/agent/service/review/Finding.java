@@ -20,6 +20,8 @@ public record Finding(Kind kind, String text, String remedy, String option) {
         RESTRICTED(ErrorCode.UNSAFE_PUSH),
         /** Files of a private artifact or repository would get other readers. */
         PRIVATE(ErrorCode.PRIVATE_FILES),
+        /** A sync names its members, but every machine can read its artifact. */
+        PUBLIC(ErrorCode.UNSAFE_PUSH),
         /** An earlier push has left the files out. */
         EXCLUDED(ErrorCode.UNSAFE_PUSH),
         /** A file is cut short or still being written, or a shard is missing. */

@@ -121,6 +121,22 @@ class PageDataTest {
     }
 
     @Test
+    void sharing_a_public_folder_with_chosen_people_asks_first() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        Files.writeString(source.resolve("plan"), "plan");
+        agents.push(source, "docs");
+        agents.agent("bob");
+        try (OpenPage page = open("anna")) {
+            JsonNode refusal = page.post(
+                    "syncs",
+                    Map.of("path", source.toString(), "name", "docs", "writers", List.of("bob"), "readers", List.of(), "keepBoth", false));
+
+            assertThat(refusal.at("/findings/0/kind").asString("")).isEqualTo("PUBLIC");
+            assertThat(agents.agent("anna").trees().watches()).isEmpty();
+        }
+    }
+
+    @Test
     void a_refused_push_keeps_the_readers_and_stopping_names_the_other_copies() throws Exception {
         Path source = Files.createDirectory(folder.resolve("source"));
         Files.writeString(source.resolve("pay"), "figures");

@@ -188,4 +188,18 @@ class ReviewTest extends TwoWritersFixture {
         shell("rm annas/model-00003-*");
         failed(push(anna, annas));
     }
+
+    @Test
+    void members_are_invited_to_a_public_folder_only_once_it_is_private_or_that_is_allowed() throws Exception {
+        String[] sync = {"sync", annas.toString(), artifact, "--with", "ben"};
+        assertThat(failed(anna.run(sync))).contains("is public", "readers " + artifact + " add ben", "--allow public");
+        assertThat(anna.run("status").toString()).doesNotContain("syncing " + annas);
+        ok(run(anna, new String[] {"--allow", "public"}, sync));
+        ok(anna.run("withdraw", annas.toString()));
+
+        ok(anna.run("readers", artifact, "add", "ben"));
+
+        assertThat(ok(anna.run(sync))).doesNotContain("is public");
+        ok(anna.run("withdraw", annas.toString()));
+    }
 }
