@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.people;
 
+import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
@@ -204,6 +205,11 @@ public final class People implements PeopleService, AutoCloseable {
             return null;
         });
         history.addSent(peer.lowerCase(), text, /* isPrivate= */ false);
+    }
+
+    @Override
+    public boolean isOtherMachine(String name) throws AgentException {
+        return TrackerProblems.explaining(() -> Recipients.isOtherMachine(client, self, name));
     }
 
     @Override

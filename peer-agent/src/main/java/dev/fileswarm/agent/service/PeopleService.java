@@ -35,6 +35,9 @@ public interface PeopleService {
     /** Sends a text to one peer; the tracker keeps it until that peer has it. */
     void message(String to, String text) throws AgentException, IOException;
 
+    /** Whether a machine other than this one has the name, even if it is offline. */
+    boolean isOtherMachine(String name) throws AgentException, IOException;
+
     /** Sends a text to everybody online. */
     BroadcastReport broadcast(String text) throws AgentException, IOException;
 

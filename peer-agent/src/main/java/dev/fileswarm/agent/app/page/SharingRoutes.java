@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.app.page;
 
+import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.service.AgentMonitor;
@@ -242,6 +243,7 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
     private PushReport push(Push push, AgentListener listener)
             throws AgentException, IOException, InterruptedException {
         PushRequest request = requestFor(push);
+        reviewName(push.name(), request);
         boolean becomesPrivate = !request.readers().isEmpty()
                 && agent.readers()
                         .checkReplace(request.target().reference(), request.readers())
@@ -252,6 +254,18 @@ record SharingRoutes(AgentService agent, AgentMonitor monitor, PathGuard guard) 
                     "The artifact is private now. Its earlier versions, and files unchanged since, were public."));
         }
         return report;
+    }
+
+    private void reviewName(String name, PushRequest request) throws AgentException, IOException, InterruptedException {
+        if (!request.readers().isEmpty()
+                || !new Recipients(agent.people()::isOtherMachine).areNamedBy(name)
+                || !Recipients.isNewToPublicName(agent, request)) return;
+        Review review = new Review(request.allowed());
+        review.add(
+                Finding.Kind.NAME,
+                Recipients.doubtAbout(name),
+                Advice.of("to share only with " + name + ", enter that as a reader, and choose another name"));
+        review.enforce("pushed");
     }
 
     private PushRequest requestFor(Push push) throws AgentException, IOException {

@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.cli.access;
 
+import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentService;
@@ -68,7 +69,7 @@ public final class ReaderOptions {
 
     /** Whether the word has the form of a machine's or a group's name. */
     public static boolean isReader(String word) {
-        return word.matches("@?" + PeerName.FORM);
+        return Recipients.isWellFormed(word);
     }
 
     public static String describe(ReaderList list) {

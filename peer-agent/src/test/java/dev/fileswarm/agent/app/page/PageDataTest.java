@@ -137,6 +137,24 @@ class PageDataTest {
     }
 
     @Test
+    void a_push_under_a_machines_name_asks_first() throws Exception {
+        Path source = Files.createDirectory(folder.resolve("source"));
+        Files.writeString(source.resolve("plan"), "plan");
+        agents.agent("bob");
+        try (OpenPage page = open("anna")) {
+            String doubt = page.post("pushes", Map.of("path", source.toString(), "name", "bob", "message", ""))
+                    .at("/findings/0/text")
+                    .asString("");
+            assertThat(doubt).contains("looks like a recipient");
+            assertThat(agents.agent("anna").trees().folders()).isEmpty();
+
+            page.post("pushes", Map.of("path", source.toString(), "name", "bob", "message", "", "accepted", List.of(doubt)));
+
+            assertThat(agents.agent("anna").trees().folders()).hasSize(1);
+        }
+    }
+
+    @Test
     void a_refused_push_keeps_the_readers_and_stopping_names_the_other_copies() throws Exception {
         Path source = Files.createDirectory(folder.resolve("source"));
         Files.writeString(source.resolve("pay"), "figures");

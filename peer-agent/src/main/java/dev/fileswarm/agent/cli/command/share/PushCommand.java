@@ -230,7 +230,7 @@ public final class PushCommand extends Command implements Resumable {
         Optional<ReaderList> formerReaders = setsReaders
                 ? agent().start(limits).readers().checkReplace(request.target().artifact(), readers.readers())
                 : Optional.empty();
-        if (!setsReaders && name != null) operands.beforePush(path, name, limits);
+        if (!setsReaders && name != null) operands.beforePush(path, name, request, limits);
         input.checkTarget(request, limits);
         long startNanos = System.nanoTime();
         PushReport report = input.use(request, () -> pushMakingRoom(request));

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
@@ -32,13 +34,13 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record RecipientQuestion(Invocation invocation, List<String> allowed) {
-    /** Fails unless the user wants a new public artifact of that name. */
-    void beforePush(Path path, String name, LimitOptions limits)
+    /** Fails unless the user wants this source in a public artifact of that name. */
+    void beforePush(Path path, String name, PushRequest request, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
-        if (!namesReaders(name) || artifactExists(name, limits)) return;
+        if (!namesReaders(name) || !Recipients.isNewToPublicName(invocation.agent().start(limits), request)) return;
         String command = Files.isDirectory(invocation.surroundings().resolve(path)) ? "push " : "offer ";
         confirm(
-                name + " looks like a recipient, but this makes an artifact of that name, which every machine can read",
+                Recipients.doubtAbout(name),
                 "Share with every machine?",
                 toReaders(command + ShellWord.of(path), name));
     }
@@ -107,29 +109,13 @@ record RecipientQuestion(Invocation invocation, List<String> allowed) {
         });
     }
 
-    /** Only the operator can list groups, so a group is known by its {@code @}. */
-    private boolean namesReaders(String word) throws IOException {
-        List<String> names = List.of(word.split(",", -1));
-        if (!names.stream().allMatch(ReaderOptions::isReader)) return false;
-        for (String name : names) {
-            if (name.startsWith("@") || isOtherMachine(name)) return true;
-        }
-        return false;
+    private boolean namesReaders(String word) throws AgentException, IOException {
+        return new Recipients(this::isOtherMachine).areNamedBy(word);
     }
 
     private boolean isOtherMachine(String name) throws IOException {
-        if (PeerName.RESERVED.contains(name.toLowerCase(Locale.ROOT))) return false;
         PeerName self = invocation.member().requireName();
-        try {
-            return !invocation
-                    .member()
-                    .read(tracker -> tracker.peer(new PeerName(name)))
-                    .name()
-                    .equals(self);
-        } catch (TrackerProblemException e) {
-            if (e.is(ProblemCode.UNKNOWN_PEER)) return false;
-            throw e;
-        }
+        return invocation.member().read(tracker -> Recipients.isOtherMachine(tracker, self, name));
     }
 
     private boolean artifactExists(String name, LimitOptions limits)

@@ -202,4 +202,20 @@ class ReviewTest extends TwoWritersFixture {
         assertThat(ok(anna.run(sync))).doesNotContain("is public");
         ok(anna.run("withdraw", annas.toString()));
     }
+
+    @Test
+    void a_machines_name_is_allowed_for_one_source_and_a_folder_without_records_needs_no_option() throws Exception {
+        shell("echo first > r1.pdf; echo second > r2.pdf; mkdir build; echo built > build/app");
+        String first = folder.resolve("r1.pdf").toString();
+        String build = folder.resolve("build").toString();
+        ok(anna.run("push", first, "ben", "--allow", "name"));
+        ok(anna.run("push", first, "ben"));
+
+        assertThat(failed(anna.run("push", folder.resolve("r2.pdf").toString(), "ben")))
+                .contains("looks like a recipient", "--readers ben");
+        assertThat(failed(anna.run("push", build, "ben"))).contains("looks like a recipient");
+
+        Files.delete(Path.of(first)); // like a fresh home, this one now knows no copy of the artifact
+        ok(anna.run("push", build, "ben"));
+    }
 }
