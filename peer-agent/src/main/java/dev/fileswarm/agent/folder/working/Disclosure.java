@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.working;
 
+import java.util.stream.Stream;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -67,21 +68,28 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         return ShellWord.of(status.artifact().at(new Reference.Tag(status.tag()))) + excludeOptions(exclude);
     }
 
-    /** Finds the files that get past a rule of the folder's last push. The last push to the same artifact counts first. */
-    void findLeftOutFiles(Review review) throws IOException {
+    /**
+     * Finds the files that get past a rule of the folder's last push. The last push to the same artifact counts first. A folder that was
+     * never pushed, such as a copy, is judged by the artifact's last push from another folder.
+     */
+    void findLeftOutFiles(Review review, boolean isPrivate) throws IOException {
         PathNames names = PathNames.current();
         KeptBack.find(
                 review,
                 privateFolders.copies().current().stream()
                         .filter(copy -> !copy.path().equals(folder.path())),
                 folder.path(),
+                // The artifact has this path already, or it is one file for chosen readers.
+                /* isMeant= */ folder.checkout() != null || (isPrivate && folder.index().isSingleFile()),
                 () -> folder.changes()
                         .filter(pair -> ScannedFolder.isNew(pair) && !pair.isOnlyFolder())
                         .map(pair -> names.locate(folder.path(), pair.any().path())),
                 file -> names.treePath(folder.path(), file));
 
-        WorkingCopy.State last = privateFolders.copies().at(folder.path()).stream()
-                .sorted(Comparator.comparing(copy -> !copy.belongsTo(folder.artifact())))
+        WorkingCopy.State last = Stream.concat(
+                privateFolders.copies().at(folder.path()).stream()
+                .sorted(Comparator.comparing(copy -> !copy.belongsTo(folder.artifact()))),
+                privateFolders.copies().current().stream().filter(copy -> copy.belongsTo(folder.artifact())))
                 .map(WorkingCopy::state)
                 .filter(state -> state.history().lastPush() != null)
                 .findFirst()
@@ -108,7 +116,7 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         byRule.forEach((rule, exposed) -> review.add(
                 Kind.EXCLUDED,
                 exposed.files,
-                list -> "the last push of " + folder.path() + " left out "
+                list -> "the last push of " + last.place().path() + " left out "
                         + exposed.topmost.build().names(PathList.MAX_NOTED) + " because of " + rule
                         + ", and this one publishes " + list,
                 Advice.of("a line in " + ScanOptions.IGNORE_FILE + " leaves a path out")));

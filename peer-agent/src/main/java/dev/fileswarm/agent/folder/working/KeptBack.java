@@ -22,18 +22,20 @@ final class KeptBack {
     private KeptBack() {}
 
     /**
-     * Adds a finding for each such folder. A path that the user has named is meant, even if a rule leaves it out.
+     * Adds a finding for each such folder. If a rule leaves out the named path itself, one answer settles all of it.
      *
      * @param named a real path
+     * @param isMeant whether the named path may be shared although a rule leaves it out
      * @param naming gives the path that the review knows a file by
      */
     static void find(
             Review review,
             Stream<WorkingCopy> copies,
             Path named,
+            boolean isMeant,
             Supplier<Stream<Path>> files,
             Function<Path, String> naming) {
-        if (!Files.isDirectory(named)) return;
+        boolean isFolder = Files.isDirectory(named);
         Set<Path> seen = new HashSet<>();
         copies.forEachOrdered(copy -> {
             PushOptions last = copy.history().lastPush();
@@ -44,8 +46,16 @@ final class KeptBack {
                     new FormerRules(root, last.exclude(), copy.state().leftOut());
             PathNames names = PathNames.current();
             if (!root.startsWith(named)
-                    && rules.match(names.treePath(root, named), /* isFolder= */ true)
-                            .isPresent()) return;
+                    && rules.match(names.treePath(root, named), isFolder).isPresent()) {
+                if (!isMeant)
+                    review.add(
+                            Finding.Kind.EXCLUDED,
+                            PathSample.NONE.with(named.toString()),
+                            path -> "the last push of " + root + " left out " + path + ", which this would share",
+                            Advice.NONE);
+                return;
+            }
+            if (!isFolder) return;
 
             PathSample exposed = PathSample.NONE;
             for (Path file : (Iterable<Path>) files.get()::iterator) {

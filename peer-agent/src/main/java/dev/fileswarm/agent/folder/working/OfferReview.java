@@ -64,6 +64,7 @@ public record OfferReview(PrivateFolders privateFolders) {
                 review,
                 privateFolders.copies().current().stream(),
                 RealPaths.ofOrSame(named),
+                /* isMeant= */ false,
                 files::stream,
                 Path::toString));
         review.addSecrets(

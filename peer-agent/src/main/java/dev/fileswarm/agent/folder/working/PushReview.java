@@ -67,7 +67,7 @@ public final class PushReview {
             // artifact.
             disclosure.findPrivateFiles(review, isPrivate, isSync);
             disclosure.findNestedCopy(review);
-            disclosure.findLeftOutFiles(review);
+            disclosure.findLeftOutFiles(review, isPrivate);
             findMisspeltIgnoreLines();
             if (isPrivate && (current == null || !request.readers().isEmpty() || scan.isSingleFile()))
                 publicAlready = disclosure.ofPublicFiles();

@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.share;
 
+import dev.fileswarm.agent.service.artifact.PushOptions;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -104,7 +106,7 @@ record PushDryRun(Invocation invocation, PushRequest request) {
         try {
             Path real = RealPaths.ofOrSame(Path.of(request.path()));
             boolean hasRecord = !trees.foldersAt(request.path()).isEmpty()
-                    || trees.folders().stream().anyMatch(folder -> folder.isPushedAround(real))
+                    || trees.folders().stream().anyMatch(folder -> folder.isPushedAround(real) || hasPatternsForTarget(folder))
                     || !trees.privateArtifactsAt(request.path()).isEmpty()
                     || StoredTrees.list(invocation.home().file(HomeFile.STORE)).stream()
                             .anyMatch(copy -> copy.scope().isPrivate());
@@ -114,6 +116,11 @@ record PushDryRun(Invocation invocation, PushRequest request) {
             invocation.output().note("not compared with the folder's history: " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private boolean hasPatternsForTarget(FolderStatus folder) {
+        PushOptions last = folder.lastPush();
+        return last != null && !last.exclude().isEmpty() && folder.artifact().name().equals(request.target().name());
     }
 
     private Optional<PushPreview> preview(TreesService trees) throws IOException, AgentException, InterruptedException {

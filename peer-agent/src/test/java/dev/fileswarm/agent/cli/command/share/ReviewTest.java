@@ -218,4 +218,24 @@ class ReviewTest extends TwoWritersFixture {
         Files.delete(Path.of(first)); // like a fresh home, this one now knows no copy of the artifact
         ok(anna.run("push", build, "ben"));
     }
+
+    @Test
+    void a_left_out_path_is_known_by_itself_and_in_a_copy_of_its_folder() throws Exception {
+        shell("cd annas; mkdir patients; echo names > patients/list");
+        ok(push(anna, annas, "--exclude", "patients/"));
+        String patients = annas.resolve("patients").toString();
+        shell("cp -a annas copy");
+
+        assertThat(failed(anna.run("push", patients, "part" + count))).contains("left out " + patients);
+        assertThat(failed(anna.run("offer", patients + "/list"))).contains("left out " + patients + "/list");
+        assertThat(failed(push(anna, folder.resolve("copy")))).contains("--allow patients/list");
+        assertThat(failed(push(anna, folder.resolve("copy"), "--dry-run"))).contains("--allow patients/list");
+        assertThat(files()).doesNotContain("patients");
+
+        ok(push(anna, folder.resolve("copy"), "--exclude", "patients/"));
+        ok(anna.run("push", patients, "part" + count, "--allow", patients));
+        shell("echo more > annas/patients/next");
+        ok(anna.run("push", patients, "part" + count));
+        ok(anna.run("offer", patients + "/list", "--readers", "ben"));
+    }
 }
