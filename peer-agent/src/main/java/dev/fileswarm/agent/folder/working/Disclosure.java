@@ -54,6 +54,8 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         Optional<FolderStatus> own = privateFolders.copies().listAt(folder.path()).stream()
                 .filter(status -> artifacts.contains(status.artifact())
                         && !status.artifact().equals(folder.artifact()))
+                // A reader cannot push to the artifact that it has downloaded.
+                .filter(status -> status.lastPush() != null || status.artifact().owner().equals(privateFolders.self()))
                 .findFirst();
         String asNamed = ShellWord.of(request.target().reference())
                 + excludeOptions(request.options().exclude());

@@ -52,7 +52,7 @@ public record OfferReview(PrivateFolders privateFolders) {
                 Kind.PRIVATE,
                 paths,
                 names -> "offering " + names + " lets every machine read files of the private " + artifact,
-                Advice.of("to let one more machine read the artifact: ").command("readers ARTIFACT add NAME")));
+                Advice.of("leave them out, or offer them with --readers")));
         List<Path> elsewhere = filesByOperand.entrySet().stream()
                 .filter(operand -> byArtifact.values().stream()
                         .noneMatch(

@@ -238,4 +238,18 @@ class ReviewTest extends TwoWritersFixture {
         ok(anna.run("push", patients, "part" + count));
         ok(anna.run("offer", patients + "/list", "--readers", "ben"));
     }
+
+    @Test
+    void a_reader_is_advised_to_name_readers_for_private_files() throws Exception {
+        shell("mkdir priv; echo the private data of $$ > priv/data");
+        String secret = "anna/priv" + count;
+        String got = folder.resolve("got").toString();
+        ok(anna.run("push", folder.resolve("priv").toString(), secret, "--readers", "ben"));
+        ok(ben.run("get", secret, "-o", got));
+
+        assertThat(failed(ben.run("push", got, "mine"))).contains("push " + got + " mine", "--readers LIST");
+        assertThat(failed(ben.run("offer", got + "/data"))).contains("--readers").doesNotContain("ARTIFACT");
+
+        ok(ben.run("push", got, "mine", "--readers", "anna"));
+    }
 }
