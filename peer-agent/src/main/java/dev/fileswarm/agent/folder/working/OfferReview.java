@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.folder.working;
 
+import java.util.ArrayList;
+import dev.fileswarm.agent.content.tree.scan.MissingShards;
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.RealPaths;
@@ -32,6 +34,7 @@ public record OfferReview(PrivateFolders privateFolders) {
             throws Refusal, IOException, InterruptedException {
         LikelySecrets secrets = new LikelySecrets();
         IncompleteFiles incomplete = new IncompleteFiles();
+        List<String> missingShards = new ArrayList<>();
         Map<ArtifactId, PathSample> byArtifact = new TreeMap<>();
         for (Map.Entry<Path, List<Path>> operand : filesByOperand.entrySet()) {
             Path named = operand.getKey();
@@ -40,6 +43,8 @@ public record OfferReview(PrivateFolders privateFolders) {
             if (!Files.isDirectory(named) && OwnFiles.hold(RealPaths.of(named))) continue;
             secrets.examine(named, operand.getValue());
             if (!request.watch()) operand.getValue().forEach(incomplete::examine); // a watch waits for them
+            if (!request.watch() && Files.isDirectory(named))
+                missingShards.addAll(MissingShards.among(named, operand.getValue()));
             for (ArtifactId artifact : privateFolders.at(RealPaths.of(named)))
                 byArtifact.put(
                         artifact,
@@ -70,6 +75,7 @@ public record OfferReview(PrivateFolders privateFolders) {
         review.addSecrets(
                 "machine", secrets.credentials(), secrets.restricted(), "leave them out, or offer them with --readers");
         review.addIncomplete(incomplete.found());
+        review.addMissingShards(new PathSample(missingShards.size(), missingShards));
         review.enforce("offered");
         allowances.rememberOffer(review);
     }

@@ -110,17 +110,13 @@ public final class Review {
                             ? "name its readers with --readers"
                             : "a line in " + ScanOptions.IGNORE_FILE + " leaves a path out");
         addIncomplete(scan.incomplete());
-        add(
-                Kind.INCOMPLETE,
-                scan.missingShards(),
-                names -> "these shards are missing: " + names,
-                Advice.of("check that their writer has finished, and that no pattern leaves them out"));
+        addMissingShards(scan.missingShards());
         if (scan.lateChanges().count() > 0)
             add(
                     Kind.INCOMPLETE,
                     "these paths were added or changed during the push, too late for this version: "
                             + scan.lateChanges().names(),
-                    Advice.of("push again when the program that writes them has finished"));
+                    advisesWaiting() ? Advice.NONE : Advice.of("push again when the program that writes them has finished"));
         List<String> colliding =
                 scan.collisions().stream().map(NameCollision::second).toList();
         add(
@@ -148,6 +144,22 @@ public final class Review {
                 files,
                 names -> "these files look incomplete: " + names,
                 Advice.of("check that the program that writes or downloads them has finished"));
+    }
+
+    public void addMissingShards(PathSample shards) {
+        add(
+                Kind.INCOMPLETE,
+                shards,
+                names -> "these shards are missing: " + names,
+                Advice.of(
+                        advisesWaiting()
+                                ? "check that no pattern leaves the shards out"
+                                : "check that their writer has finished, and that no pattern leaves them out"));
+    }
+
+    /** Whether a remedy says already that a writing program must finish. */
+    private boolean advisesWaiting() {
+        return findings.stream().anyMatch(finding -> finding.kind() == Kind.INCOMPLETE);
     }
 
     /** What the user has not allowed. */

@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.content.tree.scan;
 
+import java.util.function.Predicate;
+import java.util.function.Function;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
@@ -89,15 +92,39 @@ public final class MissingShards {
         }
     }
 
+    /** The shards that some files below a folder lack, by their absolute paths. */
+    public static List<String> among(Path folder, List<Path> files) {
+        MissingShards shards = new MissingShards();
+        Map<String, Path> byPath = new HashMap<>();
+        files.forEach(file -> byPath.put(PathNames.current().treePath(folder, file), file));
+        byPath.forEach(shards::examine);
+        PathSample missing = shards.findWith(
+                shards.indexes,
+                index -> PathNames.current().locate(folder, index),
+                byPath::containsKey,
+                parent -> byPath.keySet().stream()
+                        .anyMatch(path -> TreePaths.parent(path).equals(parent) && namesWeights(path)));
+        return missing.paths().stream().map(path -> folder + "/" + path).toList();
+    }
+
     PathSample find(Source source, TreeIndex tree) {
+        return findWith(
+                source.isFolder() ? indexes : List.of(),
+                source::locate,
+                path -> tree.find(path).isPresent(),
+                folder -> tree.children(folder).anyMatch(MissingShards::isWeights));
+    }
+
+    private PathSample findWith(
+            List<String> indexFiles, Function<String, Path> locate, Predicate<String> exists, Predicate<String> hasWeights) {
         Set<String> missing = new TreeSet<>(placeholders);
         Map<Series, Map<Integer, String>> unindexed = new LinkedHashMap<>(numbers);
-        for (String index : source.isFolder() ? indexes : List.<String>of()) {
+        for (String index : indexFiles) {
             String folder = TreePaths.parent(index);
-            Set<String> shards = shardsNamedIn(source.locate(index)).stream()
+            Set<String> shards = shardsNamedIn(locate.apply(index)).stream()
                     .map(name -> TreePaths.child(folder, name))
                     .collect(Collectors.toSet());
-            missing.addAll(absentOf(shards, folder, tree));
+            missing.addAll(absentOf(shards, folder, exists, hasWeights));
             // Loaders follow the index, and some models have fewer shards than their names say.
             unindexed
                     .entrySet()
@@ -124,18 +151,22 @@ public final class MissingShards {
                 .map(digits -> series.pathOf("0".repeat(Math.max(0, width - digits.length())) + digits));
     }
 
-    private static List<String> absentOf(Set<String> shards, String folder, TreeIndex tree) {
+    private static List<String> absentOf(Set<String> shards, String folder, Predicate<String> exists, Predicate<String> hasWeights) {
         List<String> absent =
-                shards.stream().filter(path -> tree.find(path).isEmpty()).toList();
+                shards.stream().filter(exists.negate()).toList();
         // A selection of "*.json" and one format also has the indexes of the other formats.
         boolean isOfOtherFormat = !shards.isEmpty()
                 && absent.size() == shards.size()
-                && tree.children(folder).anyMatch(MissingShards::isWeights);
+                && hasWeights.test(folder);
         return isOfOtherFormat ? List.of() : absent;
     }
 
     public static boolean isWeights(TreeEntry entry) {
-        return WEIGHTS.matcher(entry.path()).find() && !entry.path().endsWith("training_args.bin");
+        return namesWeights(entry.path());
+    }
+
+    private static boolean namesWeights(String path) {
+        return WEIGHTS.matcher(path).find() && !path.endsWith("training_args.bin");
     }
 
     /** Empty for a file that is no such index. */

@@ -174,7 +174,7 @@ class ReviewTest extends TwoWritersFixture {
         Files.writeString(annas.resolve("model-00001-of-00003.safetensors"), "x");
         Path cut = Files.writeString(annas.resolve("model-00002-of-00003.safetensors"), "@\0\0\0\0\0\0\0{");
 
-        assertThat(failed(push(anna, annas))).contains("look incomplete: model-00002", "missing: model-00003");
+        assertThat(failed(push(anna, annas))).contains("look incomplete: model-00002", "missing: model-00003").containsOnlyOnce("has finished");
         assertThat(failed(anna.run("offer", cut.toString()))).contains("look incomplete");
         assertThat(failed(anna.run("offer", cut.toString(), "--readers", "ben")))
                 .contains("look incomplete");
@@ -251,5 +251,17 @@ class ReviewTest extends TwoWritersFixture {
         assertThat(failed(ben.run("offer", got + "/data"))).contains("--readers").doesNotContain("ARTIFACT");
 
         ok(ben.run("push", got, "mine", "--readers", "anna"));
+    }
+
+    @Test
+    void a_folder_with_a_gap_in_its_shards_is_not_offered() throws Exception {
+        shell("mkdir gap; cd gap; echo one > gap-00001-of-00003.bin; echo three > gap-00003-of-00003.bin");
+        String gap = folder.resolve("gap").toString();
+
+        assertThat(failed(anna.run("offer", gap))).contains("shards are missing", "gap-00002-of-00003.bin");
+        assertThat(anna.run("shares").out()).doesNotContain("gap-00001");
+
+        shell("echo two > gap/gap-00002-of-00003.bin");
+        ok(anna.run("offer", gap));
     }
 }
