@@ -1,5 +1,6 @@
 package dev.fileswarm.agent.folder.working;
 
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import java.util.stream.Stream;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
@@ -33,6 +34,8 @@ import java.util.stream.Collectors;
 
 /** Finds what a push would publish that earlier pushes kept from others. */
 public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, PushRequest request) {
+    private static final int MAX_ADVISED_PATTERNS = 3;
+
 
     /** Finds the files of private artifacts that would get other readers. */
     void findPrivateFiles(Review review, boolean isPrivate, boolean isSync) throws IOException {
@@ -108,32 +111,50 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                 .filter(ScannedFolder::isNew)
                 .map(EntryPair::any)
                 .forEachOrdered(entry -> rules.next(entry)
-                        .filter(_ -> !(entry instanceof TreeEntry.Folder) && !wasPublished.test(entry))
+                        .filter(_ -> !wasPublished.test(entry))
                         .ifPresent(match -> byRule.computeIfAbsent(
                                         match.ignoreFile() == null
                                                 ? excludeOptions(exclude).strip()
                                                 : TreePaths.quote(match.ignoreFile()),
                                         _ -> new Exposed())
-                                .add(match.path(), entry.path())));
+                                .add(match.path(), entry)));
         byRule.forEach((rule, exposed) -> review.add(
                 Kind.EXCLUDED,
                 exposed.files,
                 list -> "the last push of " + last.place().path() + " left out "
                         + exposed.topmost.build().names(PathList.MAX_NOTED) + " because of " + rule
                         + ", and this one publishes " + list,
-                Advice.of("a line in " + ScanOptions.IGNORE_FILE + " leaves a path out")));
+                toLeaveOut(exposed.patterns)));
+    }
+
+    /** A sync takes no patterns. */
+    private Advice toLeaveOut(List<String> patterns) {
+        return Advice.of(
+                SyncMark.in(request.attributes()) != SyncMark.NONE || patterns.size() > MAX_ADVISED_PATTERNS
+                        ? "a line in " + ScanOptions.IGNORE_FILE + " leaves a path out"
+                        : "leave them out with" + excludeOptions(patterns) + ", or with a line in " + ScanOptions.IGNORE_FILE);
     }
 
     /** The files that one rule no longer leaves out, and the paths that it has matched. */
     private static final class Exposed {
         final PathList.Builder topmost = new PathList.Builder();
+
+        /** Patterns for the topmost paths as they are named now; at most one more than an advice has. */
+        final List<String> patterns = new ArrayList<>();
+
         PathSample files = PathSample.NONE;
         private String lastMatched = "";
 
-        void add(String matched, String file) {
+        void add(String matched, TreeEntry entry) {
+            String path = entry.path();
+            boolean isFolder = entry instanceof TreeEntry.Folder;
+            if (patterns.size() <= MAX_ADVISED_PATTERNS
+                    && patterns.stream().noneMatch(above -> above.endsWith("/") && path.startsWith(above)))
+                patterns.add(isFolder ? path + "/" : path);
+            if (isFolder) return;
             if (!matched.equals(lastMatched)) topmost.add(matched);
             lastMatched = matched;
-            files = files.with(file);
+            files = files.with(path);
         }
     }
 

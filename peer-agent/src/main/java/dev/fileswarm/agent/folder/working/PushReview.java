@@ -129,7 +129,8 @@ public final class PushReview {
 
     /** Fails if the request does not allow a finding. */
     public void enforce() throws Refusal {
-        review.enforce("pushed");
+        boolean startsSync = comparedVersion == 0 && SyncMark.in(request.attributes()) == SyncMark.AUTOMATIC;
+        review.enforce(startsSync ? "synced" : "pushed");
     }
 
     /** The same for another writer's version, if the tag has moved since {@link #examine}. */

@@ -45,11 +45,11 @@ class ReviewTest extends TwoWritersFixture {
         assertThat(anna.run("readers", folder.getFileName().toString()).status())
                 .isNotZero();
         assertThat(failed(anna.run("offer", annas.toString()))).contains("patients/list");
-        assertThat(failed(anna.run("sync", annas.toString(), "synced" + count))).contains("patients/list");
+        assertThat(failed(anna.run("sync", annas.toString(), "synced" + count))).contains("nothing was synced", "patients/list");
 
         shell("cd annas; mv patients cohort; mv step.tmp step");
         long before = latest();
-        assertThat(failed(push(anna, annas))).contains("--allow cohort/list").doesNotContain("step/state");
+        assertThat(failed(push(anna, annas))).contains("--allow cohort/list", "--exclude cohort/,").doesNotContain("step/state");
         assertThat(latest()).isEqualTo(before);
     }
 
