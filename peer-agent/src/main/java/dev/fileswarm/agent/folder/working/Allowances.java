@@ -1,5 +1,8 @@
 package dev.fileswarm.agent.folder.working;
 
+import java.util.stream.Collectors;
+import java.util.EnumMap;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.RecordFolder;
 import dev.fileswarm.agent.service.review.Finding;
@@ -43,6 +46,26 @@ public final class Allowances {
 
     void rememberPush(Path source, ArtifactId artifact, Review review) {
         write(nameOf(source, artifact), review);
+    }
+
+    /** Carries the answers of a renamed folder to its new path. */
+    synchronized void move(Path from, Path to, ArtifactId artifact) {
+        if (from.equals(to)) return;
+        String before = PathNames.current().withSlashes(from.toString());
+        String after = PathNames.current().withSlashes(to.toString());
+        try {
+            Map<Finding.Kind, Set<String>> moved = new EnumMap<>(Finding.Kind.class);
+            read(nameOf(from, artifact)).forEach((kind, paths) -> moved.put(
+                    kind,
+                    paths.stream()
+                            .map(path -> (path + "/").startsWith(before + "/") ? after + path.substring(before.length()) : path)
+                            .collect(Collectors.toSet())));
+            if (moved.isEmpty()) return;
+            records.write(nameOf(to, artifact), new Stored(moved));
+            records.delete(nameOf(from, artifact));
+        } catch (IOException e) {
+            log.warn("cannot move the allowed paths: {}", e.toString());
+        }
     }
 
     Review reviewOffer(List<String> allowed) throws IOException {

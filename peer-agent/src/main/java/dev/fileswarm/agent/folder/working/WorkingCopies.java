@@ -334,7 +334,10 @@ public final class WorkingCopies {
     private void move(WorkingCopy copy, Place to) throws IOException {
         boolean isCurrent = current().contains(copy);
         if (isCurrent && copy.state().place().equals(to)) return;
-        if (isCurrent) formerPaths.putIfAbsent(copy, copy.path());
+        if (isCurrent) {
+            formerPaths.putIfAbsent(copy, copy.path());
+            allowances.move(copy.path(), Path.of(to.path()), copy.state().artifact());
+        }
         boolean hasRival =
                 recordedAt(Path.of(to.path()), copy.state().artifact()).isPresent();
         copy.moveTo(to, hasRival ? nextSequence() : copy.state().sequence());

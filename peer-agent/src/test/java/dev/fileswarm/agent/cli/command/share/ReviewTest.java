@@ -264,4 +264,18 @@ class ReviewTest extends TwoWritersFixture {
         shell("echo two > gap/gap-00002-of-00003.bin");
         ok(anna.run("offer", gap));
     }
+
+    @Test
+    void an_answer_follows_its_folder_to_a_new_name() throws Exception {
+        Files.writeString(annas.resolve(".env"), "PASSWORD=1");
+        ok(push(anna, annas, "--allow", ".env"));
+
+        shell("mv annas moved");
+        ok(push(anna, folder.resolve("moved")));
+        shell("mv moved again; echo PASSWORD=22 > again/.env");
+        ok(push(anna, folder.resolve("again")));
+
+        shell("echo PASSWORD=3 > again/train/.env");
+        assertThat(failed(push(anna, folder.resolve("again")))).contains("likely secrets: train/.env");
+    }
 }
