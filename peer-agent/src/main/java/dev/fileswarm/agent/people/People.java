@@ -1,6 +1,5 @@
 package dev.fileswarm.agent.people;
 
-import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.time.Clock;
@@ -10,6 +9,7 @@ import dev.fileswarm.agent.peer.transfer.PeerPool;
 import dev.fileswarm.agent.peer.transfer.PoolListener;
 import dev.fileswarm.agent.peer.transfer.PoolListeners;
 import dev.fileswarm.agent.service.PeopleService;
+import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.ErrorCode;
 import dev.fileswarm.agent.service.error.TrackerProblems;

@@ -1,14 +1,14 @@
 package dev.fileswarm.agent.service;
 
 import dev.fileswarm.agent.service.artifact.FolderStatus;
-import dev.fileswarm.protocol.name.ArtifactId;
 import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
-import dev.fileswarm.agent.tracker.http.TrackerProblemException;
-import dev.fileswarm.agent.tracker.http.TrackerException;
-import dev.fileswarm.protocol.name.PeerName;
-import dev.fileswarm.agent.tracker.TrackerClient;
 import dev.fileswarm.agent.service.error.AgentException;
+import dev.fileswarm.agent.tracker.TrackerClient;
+import dev.fileswarm.agent.tracker.http.ProblemCode;
+import dev.fileswarm.agent.tracker.http.TrackerException;
+import dev.fileswarm.agent.tracker.http.TrackerProblemException;
+import dev.fileswarm.protocol.name.ArtifactId;
+import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,9 +68,11 @@ public record Recipients(Machines machines) {
             throw e;
         }
         if (push.has(PushRequest.Flag.MOVE)) return false;
-        ArtifactId artifact = push.target().reference().artifact(new PeerName(agent.status().name()));
+        ArtifactId artifact =
+                push.target().reference().artifact(new PeerName(agent.status().name()));
         if (hasCopyOf(artifact, agent.trees().foldersAt(push.path()))) return false;
-        return !Files.isDirectory(Path.of(push.path())) || hasCopyOf(artifact, agent.trees().folders());
+        return !Files.isDirectory(Path.of(push.path()))
+                || hasCopyOf(artifact, agent.trees().folders());
     }
 
     private static boolean hasCopyOf(ArtifactId artifact, List<FolderStatus> folders) {

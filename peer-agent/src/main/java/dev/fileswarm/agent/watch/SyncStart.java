@@ -237,7 +237,11 @@ final class SyncStart {
 
     /** Whether the artifact is private now. Its current version may be from its public time. */
     private boolean hasReaders() throws AgentException {
-        return parts.sync().artifacts().readers().find(settings.artifact().latest()).isPresent();
+        return parts.sync()
+                .artifacts()
+                .readers()
+                .find(settings.artifact().latest())
+                .isPresent();
     }
 
     /** Reviews the files that a merge would publish, before it changes the folder. What concerns the tag is left to the first push. */

@@ -1,11 +1,11 @@
 package dev.fileswarm.agent.app.page;
 
-import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.scan.SymbolicLinkPolicy;
 import dev.fileswarm.agent.service.AgentMonitor;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.PrivateOffers;
+import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.service.ServedTree;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushOptions;

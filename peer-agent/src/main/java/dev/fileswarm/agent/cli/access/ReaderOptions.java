@@ -1,14 +1,13 @@
 package dev.fileswarm.agent.cli.access;
 
-import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.cli.output.Output;
 import dev.fileswarm.agent.cli.process.CommandFailure;
 import dev.fileswarm.agent.service.AgentService;
 import dev.fileswarm.agent.service.ReadersService;
+import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.tracker.artifact.ReaderList;
-import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

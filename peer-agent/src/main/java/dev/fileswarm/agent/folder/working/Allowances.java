@@ -1,10 +1,8 @@
 package dev.fileswarm.agent.folder.working;
 
-import java.util.stream.Collectors;
-import java.util.EnumMap;
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.base.layout.StoreFile;
 import dev.fileswarm.agent.content.store.RecordFolder;
+import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -12,10 +10,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,11 +55,14 @@ public final class Allowances {
         String after = PathNames.current().withSlashes(to.toString());
         try {
             Map<Finding.Kind, Set<String>> moved = new EnumMap<>(Finding.Kind.class);
-            read(nameOf(from, artifact)).forEach((kind, paths) -> moved.put(
-                    kind,
-                    paths.stream()
-                            .map(path -> (path + "/").startsWith(before + "/") ? after + path.substring(before.length()) : path)
-                            .collect(Collectors.toSet())));
+            read(nameOf(from, artifact))
+                    .forEach((kind, paths) -> moved.put(
+                            kind,
+                            paths.stream()
+                                    .map(path -> (path + "/").startsWith(before + "/")
+                                            ? after + path.substring(before.length())
+                                            : path)
+                                    .collect(Collectors.toSet())));
             if (moved.isEmpty()) return;
             records.write(nameOf(to, artifact), new Stored(moved));
             records.delete(nameOf(from, artifact));

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.folder.working;
 
-import dev.fileswarm.agent.service.artifact.SyncMark;
-import java.util.stream.Stream;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.Printable;
 import dev.fileswarm.agent.base.text.ShellWord;
@@ -15,6 +13,7 @@ import dev.fileswarm.agent.content.tree.scan.ScanOptions;
 import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.SyncMark;
 import dev.fileswarm.agent.service.review.Finding.Kind;
 import dev.fileswarm.agent.service.review.Review;
 import dev.fileswarm.protocol.name.ArtifactId;
@@ -31,11 +30,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds what a push would publish that earlier pushes kept from others. */
 public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, PushRequest request) {
     private static final int MAX_ADVISED_PATTERNS = 3;
-
 
     /** Finds the files of private artifacts that would get other readers. */
     void findPrivateFiles(Review review, boolean isPrivate, boolean isSync) throws IOException {
@@ -58,7 +57,8 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                 .filter(status -> artifacts.contains(status.artifact())
                         && !status.artifact().equals(folder.artifact()))
                 // A reader cannot push to the artifact that it has downloaded.
-                .filter(status -> status.lastPush() != null || status.artifact().owner().equals(privateFolders.self()))
+                .filter(status ->
+                        status.lastPush() != null || status.artifact().owner().equals(privateFolders.self()))
                 .findFirst();
         String asNamed = ShellWord.of(request.target().reference())
                 + excludeOptions(request.options().exclude());
@@ -85,16 +85,17 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
                         .filter(copy -> !copy.path().equals(folder.path())),
                 folder.path(),
                 // The artifact has this path already, or it is one file for chosen readers.
-                /* isMeant= */ folder.checkout() != null || (isPrivate && folder.index().isSingleFile()),
+                /* isMeant= */ folder.checkout() != null
+                        || (isPrivate && folder.index().isSingleFile()),
                 () -> folder.changes()
                         .filter(pair -> ScannedFolder.isNew(pair) && !pair.isOnlyFolder())
                         .map(pair -> names.locate(folder.path(), pair.any().path())),
                 file -> names.treePath(folder.path(), file));
 
         WorkingCopy.State last = Stream.concat(
-                privateFolders.copies().at(folder.path()).stream()
-                .sorted(Comparator.comparing(copy -> !copy.belongsTo(folder.artifact()))),
-                privateFolders.copies().current().stream().filter(copy -> copy.belongsTo(folder.artifact())))
+                        privateFolders.copies().at(folder.path()).stream()
+                                .sorted(Comparator.comparing(copy -> !copy.belongsTo(folder.artifact()))),
+                        privateFolders.copies().current().stream().filter(copy -> copy.belongsTo(folder.artifact())))
                 .map(WorkingCopy::state)
                 .filter(state -> state.history().lastPush() != null)
                 .findFirst()
@@ -132,7 +133,8 @@ public record Disclosure(PrivateFolders privateFolders, ScannedFolder folder, Pu
         return Advice.of(
                 SyncMark.in(request.attributes()) != SyncMark.NONE || patterns.size() > MAX_ADVISED_PATTERNS
                         ? "a line in " + ScanOptions.IGNORE_FILE + " leaves a path out"
-                        : "leave them out with" + excludeOptions(patterns) + ", or with a line in " + ScanOptions.IGNORE_FILE);
+                        : "leave them out with" + excludeOptions(patterns) + ", or with a line in "
+                                + ScanOptions.IGNORE_FILE);
     }
 
     /** The files that one rule no longer leaves out, and the paths that it has matched. */

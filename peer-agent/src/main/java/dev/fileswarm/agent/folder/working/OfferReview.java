@@ -1,12 +1,11 @@
 package dev.fileswarm.agent.folder.working;
 
-import java.util.ArrayList;
-import dev.fileswarm.agent.content.tree.scan.MissingShards;
 import dev.fileswarm.agent.base.layout.OwnFiles;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.content.tree.RealPaths;
 import dev.fileswarm.agent.content.tree.scan.IncompleteFiles;
 import dev.fileswarm.agent.content.tree.scan.LikelySecrets;
+import dev.fileswarm.agent.content.tree.scan.MissingShards;
 import dev.fileswarm.agent.content.tree.scan.PathSample;
 import dev.fileswarm.agent.service.offer.OfferRequest;
 import dev.fileswarm.agent.service.review.Finding.Kind;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -116,7 +116,9 @@ public final class Review {
                     Kind.INCOMPLETE,
                     "these paths were added or changed during the push, too late for this version: "
                             + scan.lateChanges().names(),
-                    advisesWaiting() ? Advice.NONE : Advice.of("push again when the program that writes them has finished"));
+                    advisesWaiting()
+                            ? Advice.NONE
+                            : Advice.of("push again when the program that writes them has finished"));
         List<String> colliding =
                 scan.collisions().stream().map(NameCollision::second).toList();
         add(

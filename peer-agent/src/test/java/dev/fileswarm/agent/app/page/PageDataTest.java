@@ -129,7 +129,17 @@ class PageDataTest {
         try (OpenPage page = open("anna")) {
             JsonNode refusal = page.post(
                     "syncs",
-                    Map.of("path", source.toString(), "name", "docs", "writers", List.of("bob"), "readers", List.of(), "keepBoth", false));
+                    Map.of(
+                            "path",
+                            source.toString(),
+                            "name",
+                            "docs",
+                            "writers",
+                            List.of("bob"),
+                            "readers",
+                            List.of(),
+                            "keepBoth",
+                            false));
 
             assertThat(refusal.at("/findings/0/kind").asString("")).isEqualTo("PUBLIC");
             assertThat(agents.agent("anna").trees().watches()).isEmpty();
@@ -148,7 +158,9 @@ class PageDataTest {
             assertThat(doubt).contains("looks like a recipient");
             assertThat(agents.agent("anna").trees().folders()).isEmpty();
 
-            page.post("pushes", Map.of("path", source.toString(), "name", "bob", "message", "", "accepted", List.of(doubt)));
+            page.post(
+                    "pushes",
+                    Map.of("path", source.toString(), "name", "bob", "message", "", "accepted", List.of(doubt)));
 
             assertThat(agents.agent("anna").trees().folders()).hasSize(1);
         }

@@ -1,7 +1,5 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.service.artifact.PushOptions;
-import dev.fileswarm.agent.service.artifact.FolderStatus;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
@@ -20,6 +18,8 @@ import dev.fileswarm.agent.folder.working.Allowances;
 import dev.fileswarm.agent.platform.files.FileStatus;
 import dev.fileswarm.agent.service.TreesService;
 import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.FolderStatus;
+import dev.fileswarm.agent.service.artifact.PushOptions;
 import dev.fileswarm.agent.service.artifact.PushPreview;
 import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.artifact.PushRequest.Flag;
@@ -106,7 +106,8 @@ record PushDryRun(Invocation invocation, PushRequest request) {
         try {
             Path real = RealPaths.ofOrSame(Path.of(request.path()));
             boolean hasRecord = !trees.foldersAt(request.path()).isEmpty()
-                    || trees.folders().stream().anyMatch(folder -> folder.isPushedAround(real) || hasPatternsForTarget(folder))
+                    || trees.folders().stream()
+                            .anyMatch(folder -> folder.isPushedAround(real) || hasPatternsForTarget(folder))
                     || !trees.privateArtifactsAt(request.path()).isEmpty()
                     || StoredTrees.list(invocation.home().file(HomeFile.STORE)).stream()
                             .anyMatch(copy -> copy.scope().isPrivate());
@@ -120,7 +121,9 @@ record PushDryRun(Invocation invocation, PushRequest request) {
 
     private boolean hasPatternsForTarget(FolderStatus folder) {
         PushOptions last = folder.lastPush();
-        return last != null && !last.exclude().isEmpty() && folder.artifact().name().equals(request.target().name());
+        return last != null
+                && !last.exclude().isEmpty()
+                && folder.artifact().name().equals(request.target().name());
     }
 
     private Optional<PushPreview> preview(TreesService trees) throws IOException, AgentException, InterruptedException {

@@ -1,29 +1,25 @@
 package dev.fileswarm.agent.cli.command.share;
 
-import dev.fileswarm.agent.service.artifact.PushRequest;
-import dev.fileswarm.agent.service.Recipients;
 import dev.fileswarm.agent.base.text.Advice;
 import dev.fileswarm.agent.base.text.ShellWord;
 import dev.fileswarm.agent.cli.access.Invocation;
 import dev.fileswarm.agent.cli.access.LimitOptions;
-import dev.fileswarm.agent.cli.access.ReaderOptions;
 import dev.fileswarm.agent.cli.command.Confirmation;
 import dev.fileswarm.agent.content.tree.PathFilter;
 import dev.fileswarm.agent.content.tree.TreePaths;
 import dev.fileswarm.agent.content.tree.scan.MisspeltPatterns;
 import dev.fileswarm.agent.platform.names.PathNames;
+import dev.fileswarm.agent.service.Recipients;
+import dev.fileswarm.agent.service.artifact.PushRequest;
 import dev.fileswarm.agent.service.error.AgentException;
 import dev.fileswarm.agent.service.error.UserInput;
 import dev.fileswarm.agent.service.review.Finding;
 import dev.fileswarm.agent.service.review.Review;
-import dev.fileswarm.agent.tracker.http.ProblemCode;
-import dev.fileswarm.agent.tracker.http.TrackerProblemException;
 import dev.fileswarm.protocol.name.PeerName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -37,7 +33,8 @@ record RecipientQuestion(Invocation invocation, List<String> allowed) {
     /** Fails unless the user wants this source in a public artifact of that name. */
     void beforePush(Path path, String name, PushRequest request, LimitOptions limits)
             throws IOException, AgentException, InterruptedException {
-        if (!namesReaders(name) || !Recipients.isNewToPublicName(invocation.agent().start(limits), request)) return;
+        if (!namesReaders(name)
+                || !Recipients.isNewToPublicName(invocation.agent().start(limits), request)) return;
         String command = Files.isDirectory(invocation.surroundings().resolve(path)) ? "push " : "offer ";
         confirm(
                 Recipients.doubtAbout(name),

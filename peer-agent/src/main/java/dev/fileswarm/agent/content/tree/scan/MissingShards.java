@@ -1,11 +1,9 @@
 package dev.fileswarm.agent.content.tree.scan;
 
-import java.util.function.Predicate;
-import java.util.function.Function;
-import dev.fileswarm.agent.platform.names.PathNames;
 import dev.fileswarm.agent.content.tree.TreeEntry;
 import dev.fileswarm.agent.content.tree.TreeIndex;
 import dev.fileswarm.agent.content.tree.TreePaths;
+import dev.fileswarm.agent.platform.names.PathNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -116,7 +116,10 @@ public final class MissingShards {
     }
 
     private PathSample findWith(
-            List<String> indexFiles, Function<String, Path> locate, Predicate<String> exists, Predicate<String> hasWeights) {
+            List<String> indexFiles,
+            Function<String, Path> locate,
+            Predicate<String> exists,
+            Predicate<String> hasWeights) {
         Set<String> missing = new TreeSet<>(placeholders);
         Map<Series, Map<Integer, String>> unindexed = new LinkedHashMap<>(numbers);
         for (String index : indexFiles) {
@@ -151,13 +154,11 @@ public final class MissingShards {
                 .map(digits -> series.pathOf("0".repeat(Math.max(0, width - digits.length())) + digits));
     }
 
-    private static List<String> absentOf(Set<String> shards, String folder, Predicate<String> exists, Predicate<String> hasWeights) {
-        List<String> absent =
-                shards.stream().filter(exists.negate()).toList();
+    private static List<String> absentOf(
+            Set<String> shards, String folder, Predicate<String> exists, Predicate<String> hasWeights) {
+        List<String> absent = shards.stream().filter(exists.negate()).toList();
         // A selection of "*.json" and one format also has the indexes of the other formats.
-        boolean isOfOtherFormat = !shards.isEmpty()
-                && absent.size() == shards.size()
-                && hasWeights.test(folder);
+        boolean isOfOtherFormat = !shards.isEmpty() && absent.size() == shards.size() && hasWeights.test(folder);
         return isOfOtherFormat ? List.of() : absent;
     }
 

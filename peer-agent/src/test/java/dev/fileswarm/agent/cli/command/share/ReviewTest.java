@@ -45,11 +45,14 @@ class ReviewTest extends TwoWritersFixture {
         assertThat(anna.run("readers", folder.getFileName().toString()).status())
                 .isNotZero();
         assertThat(failed(anna.run("offer", annas.toString()))).contains("patients/list");
-        assertThat(failed(anna.run("sync", annas.toString(), "synced" + count))).contains("nothing was synced", "patients/list");
+        assertThat(failed(anna.run("sync", annas.toString(), "synced" + count)))
+                .contains("nothing was synced", "patients/list");
 
         shell("cd annas; mv patients cohort; mv step.tmp step");
         long before = latest();
-        assertThat(failed(push(anna, annas))).contains("--allow cohort/list", "--exclude cohort/,").doesNotContain("step/state");
+        assertThat(failed(push(anna, annas)))
+                .contains("--allow cohort/list", "--exclude cohort/,")
+                .doesNotContain("step/state");
         assertThat(latest()).isEqualTo(before);
     }
 
@@ -174,7 +177,9 @@ class ReviewTest extends TwoWritersFixture {
         Files.writeString(annas.resolve("model-00001-of-00003.safetensors"), "x");
         Path cut = Files.writeString(annas.resolve("model-00002-of-00003.safetensors"), "@\0\0\0\0\0\0\0{");
 
-        assertThat(failed(push(anna, annas))).contains("look incomplete: model-00002", "missing: model-00003").containsOnlyOnce("has finished");
+        assertThat(failed(push(anna, annas)))
+                .contains("look incomplete: model-00002", "missing: model-00003")
+                .containsOnlyOnce("has finished");
         assertThat(failed(anna.run("offer", cut.toString()))).contains("look incomplete");
         assertThat(failed(anna.run("offer", cut.toString(), "--readers", "ben")))
                 .contains("look incomplete");
@@ -248,7 +253,9 @@ class ReviewTest extends TwoWritersFixture {
         ok(ben.run("get", secret, "-o", got));
 
         assertThat(failed(ben.run("push", got, "mine"))).contains("push " + got + " mine", "--readers LIST");
-        assertThat(failed(ben.run("offer", got + "/data"))).contains("--readers").doesNotContain("ARTIFACT");
+        assertThat(failed(ben.run("offer", got + "/data")))
+                .contains("--readers")
+                .doesNotContain("ARTIFACT");
 
         ok(ben.run("push", got, "mine", "--readers", "anna"));
     }
