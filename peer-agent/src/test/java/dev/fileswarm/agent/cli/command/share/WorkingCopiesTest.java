@@ -282,7 +282,9 @@ class WorkingCopiesTest extends TwoWritersFixture {
             assertThat(failed(anna.run("push", path.toString(), "--json"))).contains("private-files", cohort);
         assertThat(failed(ben.run("push", folder.resolve("received").toString())))
                 .contains(cohort);
-        assertThat(ok(anna.run("push", patients.resolve("flyer").toString()))).doesNotContain("private");
+        String flyer = patients.resolve("flyer").toString();
+        assertThat(failed(anna.run("push", flyer))).contains("left out").doesNotContain("private");
+        assertThat(ok(anna.run("push", flyer, "--allow", flyer))).doesNotContain("private");
 
         assertThat(failed(annaTyping("n").run("push", patients.toString(), "open")))
                 .contains("private " + cohort, "Push anyway?");
