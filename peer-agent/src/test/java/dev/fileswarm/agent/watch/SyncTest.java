@@ -193,7 +193,7 @@ class SyncTest extends SyncFixture {
     @Test
     void a_sync_is_stored_apart_from_watches_and_refuses_to_overlap_one() throws Exception {
         watch(5);
-        share(List.of("ben"), List.of());
+        share(List.of(), List.of());
         Path store = HomeFile.STORE.in(agents.home("anna"));
         assertThat(StoreFile.WATCHES.in(store)).isEmptyDirectory();
         assertThat(StoreFile.SYNCS.in(store)).isNotEmptyDirectory();
