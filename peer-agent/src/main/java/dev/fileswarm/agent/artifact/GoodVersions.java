@@ -94,8 +94,10 @@ final class GoodVersions {
     }
 
     /** The versions whose trees the tag has left by a rollback, and has not had since. They are unverified, and among the newest. */
-    List<ArtifactVersion> rolledBack(PeerName owner, ArtifactName name, Reference.Tag tag) throws TrackerException {
-        TagHistory history = tracker.rollouts().history(owner, name, tag);
+    List<ArtifactVersion> rolledBack(PeerName owner, ArtifactName name, Reference.Tag tag, Ahead ahead)
+            throws TrackerException {
+        TagHistory early = ahead.history().join();
+        TagHistory history = early != null ? early : tracker.rollouts().history(owner, name, tag);
         if (history.moves().stream().noneMatch(history::isRolledBack)) return List.of();
         Map<Long, SignedVersion> versions = new HashMap<>();
         tracker.artifacts()

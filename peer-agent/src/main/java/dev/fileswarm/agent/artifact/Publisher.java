@@ -49,14 +49,16 @@ final class Publisher {
      * A wanted move.
      *
      * @param strategy null to leave a rollout of the same version as it is, and to use no strategy for another version
+     * @param ahead the tag's history, if the caller has just read it
      */
-    record Move(Reference.Tag tag, @Nullable Strategy strategy, boolean isRollback) {
+    record Move(
+            Reference.Tag tag, @Nullable Strategy strategy, boolean isRollback, GoodVersions.@Nullable Ahead ahead) {
         Move(Reference.Tag tag, @Nullable Strategy strategy) {
-            this(tag, strategy, /* isRollback= */ false);
+            this(tag, strategy, /* isRollback= */ false, null);
         }
 
         static Move back(Reference.Tag tag, Strategy strategy) {
-            return new Move(tag, strategy, /* isRollback= */ true);
+            return new Move(tag, strategy, /* isRollback= */ true, null);
         }
     }
 
@@ -133,7 +135,9 @@ final class Publisher {
             this.sequence = tracker.sequence(artifact.owner(), artifact.name());
             this.ahead = wanted.isRollback() || sequence.lastNumber() == 0
                     ? GoodVersions.Ahead.NONE
-                    : goodVersions.readAhead(artifact.owner(), artifact.name(), wanted.tag());
+                    : Objects.requireNonNullElseGet(
+                            wanted.ahead(),
+                            () -> goodVersions.readAhead(artifact.owner(), artifact.name(), wanted.tag()));
             this.tags = orNone(() -> tracker.tags(artifact.owner(), artifact.name()));
             this.current = lastValidMove();
             this.now = awaitTime(time).truncatedTo(ChronoUnit.MILLIS);

@@ -53,9 +53,16 @@ public final class TagMoves {
     /** The finding that this peer may push to an artifact. The tracker checks that again when it gets a version. */
     public static final class Permit {
         private final WriteAccess access;
+        private final GoodVersions.@Nullable Ahead ahead;
 
-        private Permit(WriteAccess access) {
+        private Permit(WriteAccess access, GoodVersions.@Nullable Ahead ahead) {
             this.access = access;
+            this.ahead = ahead;
+        }
+
+        /** Spares the publisher a second reading of the tag's moves. */
+        public Permit with(EarlierMoves moves) {
+            return new Permit(access, moves.ahead);
         }
 
         /** The name that this peer signs with. */
@@ -67,7 +74,21 @@ public final class TagMoves {
     /** Fails unless this peer may push to the target with its strategy, before a push reads a large folder. */
     public Permit requireWritable(PushTarget target) throws AgentException, IOException {
         Reference reference = calls.withOwner(target.reference());
-        return new Permit(calls.explaining(reference, () -> access(reference, target.tag(), target.strategy())));
+        return new Permit(calls.explaining(reference, () -> access(reference, target.tag(), target.strategy())), null);
+    }
+
+    /** A tag's moves, which are being read in the background. */
+    public static final class EarlierMoves {
+        private final GoodVersions.Ahead ahead;
+
+        private EarlierMoves(GoodVersions.Ahead ahead) {
+            this.ahead = ahead;
+        }
+    }
+
+    public EarlierMoves startReading(PushTarget target) {
+        Reference reference = calls.withOwner(target.reference());
+        return new EarlierMoves(goodVersions.readAhead(calls.ownerOf(reference), reference.name(), target.tag()));
     }
 
     /**
@@ -87,7 +108,8 @@ public final class TagMoves {
                 () -> publisher.publish(
                         permit == null ? access(reference) : permit.access,
                         draft,
-                        new Publisher.Move(target.tag(), strategy),
+                        new Publisher.Move(
+                                target.tag(), strategy, /* isRollback= */ false, permit == null ? null : permit.ahead),
                         listener));
     }
 
@@ -127,10 +149,15 @@ public final class TagMoves {
     }
 
     /** The versions whose trees the target's tag has left by a rollback, and has not had since. None for a new tag. */
-    public List<ArtifactVersion> rolledBack(PushTarget target) throws AgentException, IOException {
+    public List<ArtifactVersion> rolledBack(PushTarget target, @Nullable EarlierMoves moves)
+            throws AgentException, IOException {
         Reference reference = calls.withOwner(target.reference());
         try {
-            return goodVersions.rolledBack(calls.ownerOf(reference), reference.name(), target.tag());
+            return goodVersions.rolledBack(
+                    calls.ownerOf(reference),
+                    reference.name(),
+                    target.tag(),
+                    moves == null ? GoodVersions.Ahead.NONE : moves.ahead);
         } catch (TrackerException e) {
             if (e instanceof TrackerProblemException problem
                     && (problem.is(ProblemCode.TAG_NOT_FOUND) || problem.is(ProblemCode.ARTIFACT_NOT_FOUND)))

@@ -44,8 +44,9 @@ final class PushLookups {
             FetchHandle.Task<Optional<String>> salt) {
         this.current = new Lookup<>(_ -> TrackerProblems.explaining(() -> Optional.ofNullable(tags.current(target))));
         this.quotas = new Lookup<>(_ -> quotas.read());
-        this.rolledBack = new Lookup<>(_ -> moves.rolledBack(target));
-        this.permit = ask(_ -> moves.requireWritable(target));
+        TagMoves.EarlierMoves earlier = moves.startReading(target);
+        this.rolledBack = new Lookup<>(_ -> moves.rolledBack(target, isFresh() ? earlier : null));
+        this.permit = ask(_ -> moves.requireWritable(target).with(earlier));
         this.salt = ask(salt);
     }
 

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,29 +20,22 @@ class WatchRoundTripsTest extends WatchFixture {
         write("a.txt", "second");
         awaitVersion(2, State.CURRENT);
         Map<List<String>, CountDownLatch> groups = Stream.of(
-                        List.of("/quotas", "/readers", "/moves for the review"),
-                        List.of("/tracker", "/sequence"),
-                        List.of("/tags", "/moves"))
+                        List.of("/quotas", "/readers", "/moves"), List.of("/tracker", "/sequence"))
                 .collect(Collectors.toMap(paths -> paths, paths -> new CountDownLatch(paths.size())));
         List<Boolean> wereTogether = new CopyOnWriteArrayList<>();
-        AtomicBoolean isReviewed = new AtomicBoolean();
-        agents.tracker.beforeAnswering = request -> {
-            String path = request.getUrl().encodedPath();
-            String question = path.endsWith("/moves") && !isReviewed.getAndSet(true) ? "/moves for the review" : path;
-            groups.forEach((paths, arrived) -> {
-                if (paths.stream().noneMatch(question::endsWith)) return;
-                arrived.countDown();
-                try {
-                    wereTogether.add(arrived.await(5, TimeUnit.SECONDS));
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
-            });
-        };
+        agents.tracker.beforeAnswering = request -> groups.forEach((paths, arrived) -> {
+            if (paths.stream().noneMatch(request.getUrl().encodedPath()::endsWith)) return;
+            arrived.countDown();
+            try {
+                wereTogether.add(arrived.await(5, TimeUnit.SECONDS));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
 
         write("a.txt", "third");
 
         awaitVersion(3, State.CURRENT);
-        assertThat(wereTogether).hasSizeGreaterThan(5).containsOnly(true);
+        assertThat(wereTogether).hasSize(5).containsOnly(true);
     }
 }

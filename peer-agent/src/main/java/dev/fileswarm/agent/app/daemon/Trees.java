@@ -214,7 +214,7 @@ record Trees(
 
     @Override
     public List<ArtifactVersion> rolledBack(PushTarget target) throws AgentException, IOException {
-        return artifacts.moves().rolledBack(target);
+        return artifacts.moves().rolledBack(target, null);
     }
 
     @Override
