@@ -11,6 +11,9 @@ import dev.fileswarm.agent.content.tree.staging.Spare;
 import dev.fileswarm.agent.fleet.subscription.SubscriberFixture;
 import dev.fileswarm.agent.platform.Ability;
 import dev.fileswarm.agent.platform.Needs;
+import dev.fileswarm.agent.service.artifact.ArtifactVersion;
+import dev.fileswarm.agent.service.artifact.PushRequest;
+import dev.fileswarm.agent.service.artifact.PushTarget;
 import dev.fileswarm.agent.service.subscription.StorageOptions;
 import dev.fileswarm.agent.service.subscription.Subscription;
 import dev.fileswarm.agent.service.subscription.WorkloadOptions;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +35,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Needs(Ability.INOTIFY)
 class SpareTest extends SubscriberFixture {
     private Path spare;
+
+    /** The random edits give files the name of a private key. */
+    @Override
+    public ArtifactVersion push(String text) throws Exception {
+        Files.writeString(source.resolve("name"), text);
+        return agents.push(PushRequest.of(source, PushTarget.parse("app"))
+                        .allowed(List.of("deletion", "secret"))
+                        .build())
+                .version();
+    }
 
     @BeforeEach
     void pruneAVersion() throws Exception {
