@@ -44,7 +44,7 @@ class JsonPageTest {
         var ran = fileswarm.run(all.toArray(String[]::new));
         String command = arguments[0];
         seen.add(command);
-        if (ran.status() != 0) problems.add(Arrays.toString(arguments) + " failed: " + ran.err());
+        if (ran.status() != 0) problems.add(Arrays.toString(arguments) + " failed: " + ran.out() + ran.err());
         List<String> lines = ran.out().lines().toList();
         lines.forEach(line -> {
             String problem = page.problem(command, line);

@@ -44,6 +44,7 @@ final class Reachability {
     /** An agent that has just started is still advertising its addresses. */
     private static final int MAX_POLLS = 10;
 
+    private static final int MAX_SIGN_IN_POLLS = 50;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Invocation invocation;
@@ -103,7 +104,7 @@ final class Reachability {
     }
 
     private Finding ofRunning(AgentService agent) throws IOException, AgentException, InterruptedException {
-        AgentStatus status = agent.status();
+        AgentStatus status = statusAfterSignIn(agent);
         if (Boolean.TRUE.equals(status.duplicateIdentity())) {
             return wrong(
                     DuplicateIdentity.problem(status.name()),
@@ -139,6 +140,17 @@ final class Reachability {
                 .collect(Collectors.joining(", "));
         return Finding.fine(
                 ABOUT, "reachable at " + reachable + (reached.isLoopback() ? " (tested from this machine only)" : ""));
+    }
+
+    /** An agent takes commands before the tracker has answered it, and has no address there until then. */
+    private AgentStatus statusAfterSignIn(AgentService agent) throws IOException, AgentException, InterruptedException {
+        AgentStatus status = agent.status();
+        for (int polls = 0; tracker != null && polls < MAX_SIGN_IN_POLLS; polls++) {
+            if (!status.trackerState().equals(AgentStatus.SIGNING_IN)) break;
+            Thread.sleep(POLL_INTERVAL);
+            status = agent.status();
+        }
+        return status;
     }
 
     private Finding closed(ConnectivityService.Paths paths) {

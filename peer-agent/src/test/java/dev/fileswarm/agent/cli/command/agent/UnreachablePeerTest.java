@@ -1,5 +1,7 @@
 package dev.fileswarm.agent.cli.command.agent;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -81,6 +83,27 @@ class UnreachablePeerTest {
 
             assertThat(offer.status()).isZero();
             assertThat(offer.err()).doesNotContain("another agent");
+        }
+    }
+
+    @Test
+    void an_agent_that_is_still_signing_in_is_not_a_problem() throws Exception {
+        CommandLineRunner anna = homes.registered("anna");
+        CompletableFuture<Void> examined = new CompletableFuture<>();
+        tracker.beforeAnswering = request -> {
+            String path = request.getUrl().encodedPath();
+            if (path.endsWith("/peers/anna")) examined.completeOnTimeout(null, 2, TimeUnit.SECONDS);
+            if (path.endsWith("/challenges")) examined.join();
+        };
+        Thread agent = Thread.startVirtualThread(() -> anna.run("peer", "--bind", "127.0.0.1"));
+        try {
+            await().until(() -> Files.exists(anna.home().resolve("agent.json")));
+
+            assertThat(anna.run("doctor").out()).contains("reachable at 127.0.0.1", "No problems found");
+        } finally {
+            examined.complete(null);
+            anna.run("stop");
+            agent.join();
         }
     }
 
