@@ -5,6 +5,7 @@ import static dev.fileswarm.agent.app.daemon.TreeAgents.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.fileswarm.agent.app.daemon.AgentInternals;
 import dev.fileswarm.agent.app.daemon.TreeAgents;
 import dev.fileswarm.agent.base.layout.HomeFile;
 import dev.fileswarm.agent.base.layout.StoreFile;
@@ -31,6 +32,7 @@ import dev.fileswarm.protocol.name.Reference;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -315,6 +317,9 @@ class SyncTest extends SyncFixture {
 
     @Test
     void an_update_causes_no_push() throws Exception {
+        // A routine walk is followed by a push, and so is an update that gives up. With these delays, neither comes
+        // first.
+        AgentInternals.of(agents.agent("carl")).watches().start(new WatchTiming(Duration.ofSeconds(1)));
         shareWithAll();
 
         save("ben", "a.txt", "Ben's");
