@@ -4,6 +4,7 @@ import dev.fileswarm.protocol.listing.ListingFormat;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * A request whose body ends in {@code too-large} once it is longer than any honest one, and in {@code too-slow} when it
@@ -34,21 +35,27 @@ final class BoundedBody extends WatchedBody implements AutoCloseable {
     private final long maxBytes;
     private final long timeNanos;
     private final BodyRoom room;
-    private final long startNanos = System.nanoTime();
+    private final LongSupplier nanoTime;
     private long readBytes;
+    private long readingSinceNanos;
 
-    private BoundedBody(HttpServletRequest request, long maxBytes, Duration time, BodyRoom room) {
+    /** Only the time in reads counts, since the client is not to blame for a tracker that is busy or waits for its store. */
+    private long waitedNanos;
+
+    private BoundedBody(
+            HttpServletRequest request, long maxBytes, Duration time, BodyRoom room, LongSupplier nanoTime) {
         super(request);
+        this.nanoTime = nanoTime;
         this.maxBytes = maxBytes;
         this.timeNanos = time.toNanos();
         this.room = room;
     }
 
     /** @param time that a body of any length has */
-    static BoundedBody around(HttpServletRequest request, Duration time, BodyRoom room) {
+    static BoundedBody around(HttpServletRequest request, Duration time, BodyRoom room, LongSupplier nanoTime) {
         long maxBytes = maxBytes(request.getServletPath());
         if (request.getContentLengthLong() > maxBytes) throw tooLarge(maxBytes);
-        return new BoundedBody(request, maxBytes, time, room);
+        return new BoundedBody(request, maxBytes, time, room, nanoTime);
     }
 
     private static long maxBytes(String path) {
@@ -58,12 +65,18 @@ final class BoundedBody extends WatchedBody implements AutoCloseable {
     }
 
     @Override
+    protected void reading() {
+        readingSinceNanos = nanoTime.getAsLong();
+    }
+
+    @Override
     protected void came(int bytes) {
         room.take(countedBytes(readBytes + bytes) - countedBytes(readBytes));
         readBytes += bytes;
+        waitedNanos += nanoTime.getAsLong() - readingSinceNanos;
         if (readBytes > maxBytes) throw tooLarge(maxBytes);
         long allowedNanos = timeNanos + readBytes * NANOS_PER_SECOND / MIN_BYTES_PER_SECOND;
-        if (System.nanoTime() - startNanos > allowedNanos) throw tooSlow();
+        if (waitedNanos > allowedNanos) throw tooSlow();
     }
 
     @Override

@@ -38,7 +38,7 @@ class ProblemFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        try (BoundedBody body = BoundedBody.around(new PlainMethod(request), bodyTime, bodies)) {
+        try (BoundedBody body = BoundedBody.around(new PlainMethod(request), bodyTime, bodies, System::nanoTime)) {
             chain.doFilter(body, response);
         } catch (ServletException | RuntimeException failure) {
             Exception cause = failure instanceof ServletException && failure.getCause() instanceof Exception inner

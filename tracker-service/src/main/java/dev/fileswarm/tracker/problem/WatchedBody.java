@@ -14,6 +14,9 @@ public abstract class WatchedBody extends HttpServletRequestWrapper {
         super(request);
     }
 
+    /** A read begins, which may have to wait for the client. */
+    protected void reading() {}
+
     /** So many bytes more have come; a {@link ProblemException} ends the request. */
     protected abstract void came(int bytes);
 
@@ -32,6 +35,7 @@ public abstract class WatchedBody extends HttpServletRequestWrapper {
 
         @Override
         public int read() throws IOException {
+            reading();
             int value = body.read();
             if (value >= 0) came(1);
             return value;
@@ -39,6 +43,7 @@ public abstract class WatchedBody extends HttpServletRequestWrapper {
 
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
+            reading();
             int count = body.read(buffer, offset, length);
             if (count > 0) came(count);
             return count;
